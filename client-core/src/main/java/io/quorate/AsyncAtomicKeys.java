@@ -294,8 +294,8 @@ public final class AsyncAtomicKeys {
     }
 
     /**
-     * Like {@link AtomicKeys#acquire(String, Duration, Duration)}. The wait takes no thread. If you cancel or complete this very
-     * future, as {@code orTimeout} does, the wait ends, and a lease that it has won meanwhile is released. If {@code cancel}
+     * Like {@link AtomicKeys#acquire(String, Duration, Duration)}. The wait takes no thread. If you cancel or complete this future
+     * or a stage behind it, as {@code orTimeout} does, the wait ends, and a lease that it has won meanwhile is released. If {@code cancel}
      * returns false, the future's lease is yours to close.
      *
      * @param name the atomic key that stands for the lease; write it in no other way

@@ -2,11 +2,13 @@ package io.quorate;
 
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.ManagedFuture;
+import io.quorate.call.internal.ResourceFuture;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.engine.internal.atomic.LeaseWaiter;
 import io.quorate.error.QuorateException;
 import io.quorate.validation.OptionChecks;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -31,14 +33,14 @@ final class LeaseRequest {
             final Duration ttl,
             final Duration wait,
             final Duration atLeast) {
-        OptionChecks.durationNs("ttl", ttl, SHORTEST_TTL);
-        OptionChecks.durationOrZeroNs("atLeast", atLeast);
+        OptionChecks.durationNs("ttl", Objects.requireNonNull(ttl, "ttl"), SHORTEST_TTL);
+        OptionChecks.durationOrZeroNs("atLeast", Objects.requireNonNull(atLeast, "atLeast"));
         this.calls = calls;
-        this.name = name;
+        this.name = Objects.requireNonNull(name, "name");
         this.request = new LeaseWaiter.Request(
                 AtomicCalls.roundedUpMs(ttl),
                 AtomicCalls.roundedUpMs(atLeast),
-                OptionChecks.durationOrZeroNs("wait", wait),
+                OptionChecks.durationOrZeroNs("wait", Objects.requireNonNull(wait, "wait")),
                 calls.timeoutNs(),
                 calls.leaseText());
     }
@@ -60,7 +62,7 @@ final class LeaseRequest {
 
     CompletableFuture<Optional<Lease>> start() {
         final ManagedFuture<Optional<Lease>> future =
-                new ManagedFuture<>(calls.calls(), calls.options().executor());
+                new ResourceFuture<>(calls.calls(), calls.options().executor());
         final LeaseWaiter waiter;
         try {
             waiter = calls.engine().newWaiter(calls.key(name), request);

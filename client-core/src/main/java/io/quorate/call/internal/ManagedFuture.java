@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the result
  */
-public final class ManagedFuture<T> extends CallFuture<T> {
+public class ManagedFuture<T> extends CallFuture<T> {
 
     private volatile Runnable onAbort = () -> {};
 

@@ -59,7 +59,7 @@ public class OwnThreadFuture<T> extends CompletableFuture<T> {
 
     /** Gives derived futures, for example from {@code thenApply}, the same check. */
     @Override
-    public final <U> CompletableFuture<U> newIncompleteFuture() {
+    public <U> CompletableFuture<U> newIncompleteFuture() {
         return new OwnThreadFuture<>(engine);
     }
 

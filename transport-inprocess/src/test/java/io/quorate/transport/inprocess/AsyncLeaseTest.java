@@ -25,6 +25,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -97,6 +98,15 @@ final class AsyncLeaseTest {
     static Stream<Consumer<CompletableFuture<Optional<Lease>>>> waysToGiveUp() {
         return Stream.of(
                 wait -> wait.cancel(true),
+                wait -> wait.thenApply(Optional::orElseThrow).cancel(true),
+                wait -> {
+                    final var work = wait.thenApply(Optional::orElseThrow)
+                            .thenCompose(Lease::closeAsync)
+                            .orTimeout(1, TimeUnit.MILLISECONDS);
+                    assertInstanceOf(
+                            TimeoutException.class,
+                            assertThrows(CompletionException.class, work::join).getCause());
+                },
                 wait -> wait.completeExceptionally(new TimeoutException()),
                 wait -> wait.complete(Optional.empty()));
     }
