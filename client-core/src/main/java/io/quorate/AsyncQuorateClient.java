@@ -270,7 +270,7 @@ public final class AsyncQuorateClient {
      */
     public CompletableFuture<Map<String, KeyResult<GetResult>>> getAll(
             final Collection<String> keys, final CallOptions options) {
-        return futures.getAllText(keys, options, options.executor());
+        return futures.getAllText(keys, options);
     }
 
     /**
@@ -282,7 +282,7 @@ public final class AsyncQuorateClient {
      */
     public CompletableFuture<List<KeyResult<GetResult>>> getAllBytes(
             final List<byte[]> keys, final CallOptions options) {
-        return futures.getAll(keys, options, options.executor());
+        return futures.getAll(keys, options);
     }
 
     /**
@@ -294,7 +294,7 @@ public final class AsyncQuorateClient {
      */
     public CompletableFuture<Map<String, KeyResult<PutResult>>> putAll(
             final Map<String, String> entries, final CallOptions options) {
-        return futures.putAllText(entries, options, options.executor());
+        return futures.putAllText(entries, options);
     }
 
     /**
@@ -307,7 +307,31 @@ public final class AsyncQuorateClient {
      */
     public CompletableFuture<List<KeyResult<PutResult>>> putAllBytes(
             final List<byte[]> keys, final List<byte[]> values, final CallOptions options) {
-        return futures.putAll(keys, values, options, options.executor());
+        return futures.putAll(keys, values, options);
+    }
+
+    /**
+     * Deletes many keys, a bounded number at a time. Not atomic: each delete succeeds or fails on its own, in any order.
+     *
+     * @param keys text, encoded as UTF-8; duplicates are deleted once
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
+     * @return a future of one result or error per key, in the order given; failed keys do not fail the future
+     */
+    public CompletableFuture<Map<String, KeyResult<DeleteResult>>> deleteAll(
+            final Collection<String> keys, final CallOptions options) {
+        return futures.deleteAllText(keys, options);
+    }
+
+    /**
+     * Deletes many keys, a bounded number at a time. Not atomic: each delete succeeds or fails on its own, in any order.
+     *
+     * @param keys bytes
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
+     * @return a future of one result or error per key, in the order given; failed keys do not fail the future
+     */
+    public CompletableFuture<List<KeyResult<DeleteResult>>> deleteAllBytes(
+            final List<byte[]> keys, final CallOptions options) {
+        return futures.deleteAll(keys, options);
     }
 
     /** Fails the future if text cannot be encoded, as for any other invalid key or value. */

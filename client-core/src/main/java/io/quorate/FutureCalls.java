@@ -1,26 +1,17 @@
 package io.quorate;
 
 import io.quorate.call.internal.Batch;
+import io.quorate.call.internal.BatchEntries;
 import io.quorate.call.internal.CallFuture;
 import io.quorate.call.internal.Calls;
-import io.quorate.call.internal.ResultReader;
 import io.quorate.call.internal.Values;
-import io.quorate.error.ValidationException;
 import io.quorate.metrics.OperationKind;
-import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.Executor;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Starts every operation that returns a future, for the async API and for blocking calls that wait on one.
@@ -30,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param calls starts the operations
  */
 record FutureCalls(Calls calls, boolean isBlocking) {
-
-    private static final String NULL_KEY = "a key of the batch is null, so nothing was sent: leave it out";
 
     long timeoutNs(final CallOptions options) {
         return options.timeoutNsOr(calls.requestTimeoutNs());
@@ -95,81 +84,39 @@ record FutureCalls(Calls calls, boolean isBlocking) {
         return calls.getConfirmed(key, timeoutNs(options), options.executor(), Results.fateOf(Calls.chosen(version)));
     }
 
-    CallFuture<List<KeyResult<GetResult>>> getAll(
-            final List<byte[]> keys, final CallOptions options, final @Nullable Executor executor) {
-        return getAll(snapshot(keys), options, executor, Function.identity());
+    CallFuture<List<KeyResult<GetResult>>> getAll(final List<byte[]> keys, final CallOptions options) {
+        return batch(OperationKind.GET, new ByteEntries<>(snapshot(keys), Results.GET), options);
     }
 
-    CallFuture<Map<String, KeyResult<GetResult>>> getAllText(
-            final Collection<String> keys, final CallOptions options, final @Nullable Executor executor) {
-        final TextBatch<GetResult> text = new TextBatch<>();
-        for (final String key : keys) {
-            text.add(Objects.requireNonNull(key, NULL_KEY), "");
-        }
-        return getAll(text.keys, options, executor, text::assemble);
-    }
-
-    private <R> CallFuture<R> getAll(
-            final List<byte[]> keys,
-            final CallOptions options,
-            final @Nullable Executor executor,
-            final Function<List<KeyResult<GetResult>>, R> assemble) {
-        return batch(OperationKind.GET, keys, List.of(), Results.GET, options, executor, assemble);
+    CallFuture<Map<String, KeyResult<GetResult>>> getAllText(final Collection<String> keys, final CallOptions options) {
+        return batch(OperationKind.GET, TextEntries.of(keys, Results.GET), options);
     }
 
     CallFuture<List<KeyResult<PutResult>>> putAll(
-            final List<byte[]> keys,
-            final List<byte[]> values,
-            final CallOptions options,
-            final @Nullable Executor executor) {
-        final List<byte[]> ownKeys = snapshot(keys);
-        final List<byte[]> ownValues = snapshot(values);
-        if (ownKeys.size() != ownValues.size()) {
-            throw new IllegalArgumentException("keys=" + ownKeys.size() + " and values=" + ownValues.size()
-                    + " must have the same size: pass one value per key, in the same order");
-        }
-        return putAll(ownKeys, ownValues, options, executor, Function.identity());
+            final List<byte[]> keys, final List<byte[]> values, final CallOptions options) {
+        return batch(
+                OperationKind.PUT, new ByteEntries<>(snapshot(keys), snapshot(values), Results.put(options)), options);
     }
 
     CallFuture<Map<String, KeyResult<PutResult>>> putAllText(
-            final Map<String, String> entries, final CallOptions options, final @Nullable Executor executor) {
-        final TextBatch<PutResult> text = new TextBatch<>();
-        for (final Map.Entry<String, String> entry : entries.entrySet()) {
-            final String key = Objects.requireNonNull(entry.getKey(), NULL_KEY);
-            text.add(key, Objects.requireNonNull(entry.getValue(), () -> nullValue(key)));
-        }
-        return putAll(text.keys, text.values, options, executor, text::assemble);
+            final Map<String, String> entries, final CallOptions options) {
+        return batch(OperationKind.PUT, TextEntries.of(entries, Results.put(options)), options);
     }
 
-    private <R> CallFuture<R> putAll(
-            final List<byte[]> keys,
-            final List<byte[]> values,
-            final CallOptions options,
-            final @Nullable Executor executor,
-            final Function<List<KeyResult<PutResult>>, R> assemble) {
-        return batch(OperationKind.PUT, keys, values, Results.put(options), options, executor, assemble);
+    CallFuture<List<KeyResult<DeleteResult>>> deleteAll(final List<byte[]> keys, final CallOptions options) {
+        return batch(OperationKind.DELETE, new ByteEntries<>(snapshot(keys), Results.delete(options)), options);
     }
 
-    private <T, R> CallFuture<R> batch(
-            final OperationKind kind,
-            final List<byte[]> keys,
-            final List<byte[]> values,
-            final ResultReader<T> reader,
-            final CallOptions options,
-            final @Nullable Executor executor,
-            final Function<List<KeyResult<T>>, R> assemble) {
+    CallFuture<Map<String, KeyResult<DeleteResult>>> deleteAllText(
+            final Collection<String> keys, final CallOptions options) {
+        return batch(OperationKind.DELETE, TextEntries.of(keys, Results.delete(options)), options);
+    }
+
+    private <R> CallFuture<R> batch(
+            final OperationKind kind, final BatchEntries<R> entries, final CallOptions options) {
         final boolean wantPrevious = kind != OperationKind.GET && options.wantPrevious();
-        final Batch<T, KeyResult<T>, R> batch = new Batch<>(
-                calls,
-                kind,
-                keys,
-                values,
-                wantPrevious,
-                timeoutNs(options),
-                reader,
-                executor,
-                KeyResult::new,
-                assemble);
+        final Batch<R> batch = new Batch<>(
+                calls, kind, entries, wantPrevious, timeoutNs(options), isBlocking ? null : options.executor());
         if (options.timeout() == null) {
             batch.timeEachKey();
         }
@@ -186,50 +133,9 @@ record FutureCalls(Calls calls, boolean isBlocking) {
         }
         if (!isBlocking) {
             // One value for many keys is copied once.
-            final IdentityHashMap<byte[], byte[]> copies = new IdentityHashMap<>();
+            final IdentityHashMap<byte[], byte[]> copies = new IdentityHashMap<>(own.size());
             own.replaceAll(array -> copies.computeIfAbsent(array, byte[]::clone));
         }
         return own;
-    }
-
-    private static String nullValue(final String key) {
-        return "the value of key \"" + KeyText.of(key.getBytes(StandardCharsets.UTF_8))
-                + "\" is null, so nothing was written: leave the key out, or call delete for it";
-    }
-
-    /**
-     * A batch with text keys: each key once, in the order given. Text that cannot be encoded fails before anything is sent.
-     *
-     * @param <T> the result of one key
-     */
-    private final class TextBatch<T> {
-
-        final List<byte[]> keys = new ArrayList<>();
-        final List<byte[]> values = new ArrayList<>();
-        private final Map<String, @Nullable KeyResult<T>> results = new LinkedHashMap<>();
-
-        void add(final String key, final String value) {
-            if (results.containsKey(key)) {
-                return;
-            }
-            try {
-                final byte[] keyBytes = calls.encode("key", key);
-                values.add(value.isEmpty() ? Values.EMPTY : calls.encode("value", value));
-                keys.add(keyBytes);
-                results.put(key, null);
-            } catch (final ValidationException invalid) {
-                results.put(key, new KeyResult<>(null, invalid));
-            }
-        }
-
-        Map<String, KeyResult<T>> assemble(final List<KeyResult<T>> decided) {
-            final Map<String, KeyResult<T>> all = new LinkedHashMap<>();
-            int next = 0;
-            for (final Map.Entry<String, @Nullable KeyResult<T>> entry : results.entrySet()) {
-                final KeyResult<T> invalid = entry.getValue();
-                all.put(entry.getKey(), invalid == null ? decided.get(next++) : invalid);
-            }
-            return Collections.unmodifiableMap(all);
-        }
     }
 }

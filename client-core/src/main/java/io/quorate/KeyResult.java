@@ -5,11 +5,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome for one key of a {@code getAll} or {@code putAll}: either a result or an error.
+ * The outcome for one key of a batch: either a result or an error.
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @param <T> {@link GetResult} or {@link PutResult}
+ * @param <T> {@link GetResult}, {@link PutResult} or {@link DeleteResult}
  * @param result the result, null if the key failed
  * @param error the error, null if the key succeeded
  */

@@ -570,7 +570,7 @@ public final class QuorateClient implements AutoCloseable {
      */
     public Map<String, KeyResult<GetResult>> getAll(final Collection<String> keys, final CallOptions options) {
         blocking.check("getAll");
-        return blocking.await(futures.getAllText(keys, options, null), futures.timeoutNs(options), "getAll");
+        return blocking.await(futures.getAllText(keys, options), futures.timeoutNs(options), "getAll");
     }
 
     /**
@@ -582,7 +582,7 @@ public final class QuorateClient implements AutoCloseable {
      */
     public List<KeyResult<GetResult>> getAllBytes(final List<byte[]> keys, final CallOptions options) {
         blocking.check("getAllBytes");
-        return blocking.await(futures.getAll(keys, options, null), futures.timeoutNs(options), "getAllBytes");
+        return blocking.await(futures.getAll(keys, options), futures.timeoutNs(options), "getAllBytes");
     }
 
     /**
@@ -605,7 +605,7 @@ public final class QuorateClient implements AutoCloseable {
      */
     public Map<String, KeyResult<PutResult>> putAll(final Map<String, String> entries, final CallOptions options) {
         blocking.check("putAll");
-        return blocking.await(futures.putAllText(entries, options, null), futures.timeoutNs(options), "putAll");
+        return blocking.await(futures.putAllText(entries, options), futures.timeoutNs(options), "putAll");
     }
 
     /**
@@ -619,7 +619,41 @@ public final class QuorateClient implements AutoCloseable {
     public List<KeyResult<PutResult>> putAllBytes(
             final List<byte[]> keys, final List<byte[]> values, final CallOptions options) {
         blocking.check("putAllBytes");
-        return blocking.await(futures.putAll(keys, values, options, null), futures.timeoutNs(options), "putAllBytes");
+        return blocking.await(futures.putAll(keys, values, options), futures.timeoutNs(options), "putAllBytes");
+    }
+
+    /**
+     * Deletes many keys, in the way that {@link #putAll(Map)} writes them.
+     *
+     * @param keys text, encoded as UTF-8; duplicates are deleted once
+     * @return one result or error per key, in the order given; failed keys do not make it throw
+     */
+    public Map<String, KeyResult<DeleteResult>> deleteAll(final Collection<String> keys) {
+        return deleteAll(keys, CallOptions.DEFAULT);
+    }
+
+    /**
+     * Deletes many keys, like {@link #deleteAll(Collection)}.
+     *
+     * @param keys text, encoded as UTF-8; duplicates are deleted once
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
+     * @return one result or error per key, in the order given; failed keys do not make it throw
+     */
+    public Map<String, KeyResult<DeleteResult>> deleteAll(final Collection<String> keys, final CallOptions options) {
+        blocking.check("deleteAll");
+        return blocking.await(futures.deleteAllText(keys, options), futures.timeoutNs(options), "deleteAll");
+    }
+
+    /**
+     * Deletes many keys, like {@link #deleteAll(Collection)}.
+     *
+     * @param keys bytes
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
+     * @return one result or error per key, in the order given; failed keys do not make it throw
+     */
+    public List<KeyResult<DeleteResult>> deleteAllBytes(final List<byte[]> keys, final CallOptions options) {
+        blocking.check("deleteAllBytes");
+        return blocking.await(futures.deleteAll(keys, options), futures.timeoutNs(options), "deleteAllBytes");
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.quorate.call.internal;
 
 import io.quorate.engine.OperationView;
+import io.quorate.engine.internal.Chunk;
 import io.quorate.engine.internal.DecisionHandler;
+import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
 import io.quorate.error.ErrorDetails;
@@ -9,10 +11,10 @@ import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
+import io.quorate.error.ValidationException;
+import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.validation.KeyText;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -20,38 +22,36 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one operation per key with bounded concurrency, and collects a result or an error for each.
+ * Runs many keys with bounded concurrency, and collects a result or an error for each. It offers them to the engine in
+ * {@linkplain Chunk chunks}. A key that the engine does not take in this way gets an operation of its own.
  *
  * <p><b>Threads.</b> Starts on the caller's thread. The thread that decides an operation starts the next one.
  *
  * <p><b>Guarantee.</b> Ends by the deadline. Each operation gets the time that is left; once none is left, the rest fail without being started.
  * See {@link #timeEachKey} for a batch without a deadline.
  *
- * @param <T> result of one operation
- * @param <E> entry of one key: a result or an error
  * @param <R> result of the whole batch
  */
-public final class Batch<T, E, R> extends CallFuture<R> {
+public final class Batch<R> extends CallFuture<R> {
 
     private static final DecisionHandler HANDLER = (view, attachment) ->
-            (attachment instanceof WaitingItem caller ? caller.item : (Batch<?, ?, ?>.Item) attachment).decided(view);
+            (attachment instanceof WaitingItem caller ? caller.item : (Batch<?>.Item) attachment).decided(view);
+
+    /** A batch waits until this share of its places is free. Otherwise each single key that ends would start another. */
+    private static final int SMALLEST_CHUNK_SHARE = 4;
+
+    /** Further keys that were not started share an error. A million errors would hold up the loop for seconds. */
+    private static final int MAX_OWN_ERRORS = 1_000;
 
     private final Calls calls;
     private final OperationKind kind;
-    private final List<byte[]> keys;
-    private final List<byte[]> values;
+    private final BatchEntries<R> entries;
     private final boolean wantPrevious;
-    private final ResultReader<T> reader;
-    private final BiFunction<@Nullable T, @Nullable QuorateException, E> entry;
-    private final Function<List<E>, R> assemble;
+
     private final long timeoutNs;
     private volatile boolean timesEachKey;
     /** Of the batch, or of the key that began last. */
@@ -62,8 +62,7 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     /** The failure after which no more keys are started. */
     private volatile @Nullable QuorateException outage;
 
-    private final AtomicReferenceArray<@Nullable E> results;
-    private final AtomicLongArray tokens;
+    private final OpenOperations open = new OpenOperations();
     private final AtomicInteger undecided;
     private final AtomicInteger succeeded = new AtomicInteger();
     private final AtomicInteger inFlight = new AtomicInteger();
@@ -78,6 +77,16 @@ public final class Batch<T, E, R> extends CallFuture<R> {
 
     /** The admission state of the next key; null if no caller is blocked, so that a full client refuses keys. */
     private volatile @Nullable AdmissionState nextAdmissionState;
+
+    private volatile long deferredBytes;
+
+    /** What a blocked caller has taken from the {@link Pacing}. */
+    private final AtomicInteger permits = new AtomicInteger();
+
+    // Only for the thread that pumps.
+    private int unbegunCount;
+    private @Nullable QuorateException sharedError;
+
     /** Completes when a key is deferred. No other is started until the caller has waited for capacity. */
     private volatile CompletableFuture<@Nullable Void> stall = new CompletableFuture<>();
 
@@ -86,40 +95,26 @@ public final class Batch<T, E, R> extends CallFuture<R> {
      *
      * @param calls starts the operations
      * @param kind get, put or delete
-     * @param keys the keys
-     * @param values one per key for puts, otherwise unused
+     * @param entries the keys, and the places of their results
      * @param wantPrevious whether writes return previous values
      * @param timeoutNs timeout of the whole batch, from now
-     * @param reader creates the result of an operation
      * @param executor completes the future; null for the thread that decides the operation
-     * @param entry creates the entry of one key from either a result or an error
-     * @param assemble creates the batch's result from one entry per key
      */
     public Batch(
             final Calls calls,
             final OperationKind kind,
-            final List<byte[]> keys,
-            final List<byte[]> values,
+            final BatchEntries<R> entries,
             final boolean wantPrevious,
             final long timeoutNs,
-            final ResultReader<T> reader,
-            final @Nullable Executor executor,
-            final BiFunction<@Nullable T, @Nullable QuorateException, E> entry,
-            final Function<List<E>, R> assemble) {
+            final @Nullable Executor executor) {
         super(calls.engine(), executor, calls.faults());
         this.calls = calls;
         this.kind = kind;
-        this.keys = keys;
-        this.values = values;
-        this.reader = reader;
+        this.entries = entries;
         this.wantPrevious = wantPrevious;
-        this.entry = entry;
-        this.assemble = assemble;
         this.timeoutNs = timeoutNs;
         this.deadlineNs = calls.env().nowNs() + timeoutNs;
-        this.results = new AtomicReferenceArray<>(keys.size());
-        this.tokens = new AtomicLongArray(keys.size());
-        this.undecided = new AtomicInteger(keys.size());
+        this.undecided = new AtomicInteger(entries.size());
     }
 
     /**
@@ -131,15 +126,38 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     }
 
     /** {@return this, started for a caller that awaits it by {@link BlockingCalls}} */
-    public Batch<T, E, R> startBlocking() {
+    public Batch<R> startBlocking() {
         nextAdmissionState = AdmissionState.FIRST;
+        // A longer batch would keep its permits for too long.
+        if (entries.size() > 1 && entries.size() <= calls.batchConcurrency()) {
+            try {
+                permits.set(calls.pacing().awaitBatch(entries.size(), timeoutNs));
+            } catch (final InterruptedException e) {
+                Thread.currentThread().interrupt();
+                aborted = true;
+            }
+        }
         return start();
     }
 
     @Override
     void awaitCapacityAsNeeded() throws InterruptedException {
+        try {
+            serveStalls();
+        } finally {
+            returnPermits(entries.size());
+        }
+    }
+
+    private void returnPermits(final int count) {
+        if (permits.get() > 0) {
+            calls.pacing().endBatch(Math.max(0, Math.min(count, permits.getAndAdd(-count))));
+        }
+    }
+
+    private void serveStalls() throws InterruptedException {
         while (awaitStall()) {
-            final long bytes = (long) keys.get(begun).length + valueOf(begun).length;
+            final long bytes = deferredBytes;
             final AdmissionState admissionState = calls.gate().await(bytes, deadlineNs);
             try {
                 stall = new CompletableFuture<>();
@@ -170,8 +188,8 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     }
 
     /** {@return this, started} */
-    public Batch<T, E, R> start() {
-        if (keys.isEmpty()) {
+    public Batch<R> start() {
+        if (entries.size() == 0) {
             finish();
         } else {
             pump();
@@ -182,10 +200,8 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     @Override
     void abort() {
         aborted = true;
-        for (int i = 0; i < begun; i++) {
-            if (results.get(i) == null) {
-                calls.engine().cancelNow(tokens.get(i));
-            }
+        for (final long id : open.ids()) {
+            calls.engine().cancelNow(id);
         }
         pump();
     }
@@ -202,19 +218,22 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         } while (seen != 0);
     }
 
-    /** Starts operations in a burst, so that each node gets its share in one batch. */
     private void beginAsManyAsMayBe() {
-        final boolean burst = begun < keys.size() && calls.engine().beginBurst();
-        bursting = burst ? Thread.currentThread() : null;
         try {
-            while (begun < keys.size()
+            boolean mayContinue = true;
+            while (mayContinue
+                    && begun < entries.size()
                     && inFlight.get() < calls.batchConcurrency()
                     && (nextAdmissionState != AdmissionState.DEFERRED || aborted)) {
-                begin(begun);
+                mayContinue = beginNext(begun);
             }
+        } catch (final Throwable fault) {
+            aborted = true;
+            begun = entries.size();
+            fail(fault);
         } finally {
-            bursting = null;
-            if (burst) {
+            if (bursting != null) {
+                bursting = null;
                 calls.engine().endBurst();
             }
         }
@@ -224,31 +243,81 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         }
     }
 
-    private void begin(final int index) {
+    /** Returns false if the next keys should wait for more free places. */
+    private boolean beginNext(final int index) {
         final long nowNs = calls.env().nowNs();
-        if (timesEachKey) {
+        if (timesEachKey && index > 0) {
             deadlineNs = nowNs + timeoutNs;
         }
         final long leftNs = deadlineNs - nowNs;
-        if (aborted || leftNs <= 0 || outage != null) {
-            begun = index + 1;
-            end(index, failed(unbegun(index)));
+        final boolean mayBegin = !aborted && leftNs > 0 && outage == null;
+        if (mayBegin && startsChunk(index)) {
+            final int concurrency = calls.batchConcurrency();
+            final int free = concurrency - inFlight.get();
+            final int left = entries.size() - index;
+            if (free < Math.min(left, concurrency / SMALLEST_CHUNK_SHARE)) {
+                return false;
+            }
+            // With two chunks in flight, client and nodes work at the same time.
+            final int wanted = left <= free ? left : Math.min(free, concurrency / 2);
+            if (wanted > 1 && tryBeginChunk(index, Math.min(wanted, Chunk.MAX_KEYS), leftNs)) {
+                return true;
+            }
+        }
+        beginAlone(index, mayBegin ? leftNs : 0);
+        return true;
+    }
+
+    /** What a caller has got by waiting for capacity is for one key. */
+    private boolean startsChunk(final int index) {
+        final AdmissionState admissionState = nextAdmissionState;
+        return (admissionState == null || admissionState == AdmissionState.FIRST)
+                && fitsChunk(index)
+                && fitsChunk(index + 1)
+                && calls.engine().takesChunks(kind);
+    }
+
+    private boolean fitsChunk(final int index) {
+        return index < entries.size() && entries.length(index) <= Chunk.MAX_ENTRY_BYTES;
+    }
+
+    private boolean tryBeginChunk(final int first, final int maxCount, final long leftNs) {
+        final Part part = new Part(first, maxCount);
+        final long id = calls.engine().beginChunk(part, leftNs);
+        if (id != Engine.NO_OPERATION) {
+            started(part, id);
+        }
+        return id != Engine.NO_OPERATION;
+    }
+
+    /** Without time left, the key fails instead. */
+    private void beginAlone(final int index, final long leftNs) {
+        final byte[] key;
+        final byte[] value;
+        try {
+            key = entries.key(index);
+            value = leftNs == 0 ? Values.EMPTY : entries.value(index);
+        } catch (final ValidationException invalid) {
+            calls.engine().metrics().increment(Counter.FAILED_VALIDATION);
+            skip(index, invalid);
             return;
         }
-        inFlight.incrementAndGet();
-        final byte[] key = keys.get(index);
-        final Item item = new Item(index);
-        final AdmissionState admissionState = nextAdmissionState;
-        final Object attachment = admissionState == null ? item : new WaitingItem(item, admissionState);
-        try {
-            tokens.set(index, calls.begin(kind, key, valueOf(index), wantPrevious, leftNs, HANDLER, attachment));
-        } catch (final Throwable fault) {
-            aborted = true;
-            fail(fault);
+        if (leftNs == 0) {
+            skip(index, unbegun(key));
+            return;
         }
+        // In a burst, so that each node gets its share in one frame.
+        if (bursting == null && calls.engine().beginBurst()) {
+            bursting = Thread.currentThread();
+        }
+        inFlight.incrementAndGet();
+        final Item item = new Item(index);
+        final Object attachment = item.attachment();
+        final long id = calls.begin(kind, key, value, wantPrevious, leftNs, HANDLER, attachment);
         if (attachment instanceof WaitingItem caller) {
             if (caller.admissionState() == AdmissionState.DEFERRED) {
                 inFlight.decrementAndGet();
+                deferredBytes = (long) key.length + value.length;
                 nextAdmissionState = AdmissionState.DEFERRED;
                 stall.complete(null);
                 return;
@@ -256,18 +325,63 @@ public final class Batch<T, E, R> extends CallFuture<R> {
             nextAdmissionState = AdmissionState.FIRST;
         }
         begun = index + 1;
-        if (aborted && results.get(index) == null) {
-            calls.engine().cancel(tokens.get(index));
+        started(item, id);
+    }
+
+    private void skip(final int index, final QuorateException error) {
+        begun = index + 1;
+        entries.failed(index, error);
+        end(1);
+    }
+
+    private void started(final OpenOperations.Operation operation, final long id) {
+        if (open.add(operation, id) && aborted) {
+            calls.engine().cancel(id);
         }
     }
 
-    private byte[] valueOf(final int index) {
-        return kind != OperationKind.PUT ? Values.EMPTY : values.get(index);
+    /** Stores the result of a key, and returns whether it has succeeded. */
+    private boolean take(final int index, final OperationView view) {
+        final QuorateException error = view.error();
+        if (error == null) {
+            entries.succeeded(index, view);
+            return true;
+        }
+        if (error.outcome() == Outcome.INDETERMINATE) {
+            mayHaveApplied = true;
+        }
+        if (timesEachKey) {
+            watchForOutage(error);
+        }
+        entries.failed(index, error);
+        return false;
     }
 
-    private void end(final int index, final E result) {
-        results.set(index, result);
-        if (undecided.decrementAndGet() > 0) {
+    private void ended(
+            final OpenOperations.Operation operation,
+            final int keyCount,
+            final int successes,
+            final @Nullable Throwable fault) {
+        open.remove(operation);
+        inFlight.addAndGet(-keyCount);
+        if (fault != null) {
+            fail(fault);
+            abort();
+            return;
+        }
+        if (successes > 0) {
+            succeeded.addAndGet(successes);
+            failingSinceNs.set(null);
+        }
+        if (keyCount > 0) {
+            end(keyCount);
+            pump();
+        }
+    }
+
+    private void end(final int keyCount) {
+        returnPermits(keyCount);
+        if (undecided.addAndGet(-keyCount) > 0) {
             return;
         }
         if (bursting == Thread.currentThread()) {
@@ -281,15 +395,12 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     private void finish() {
         final R whole;
         try {
-            final List<E> all = new ArrayList<>(keys.size());
-            for (int i = 0; i < keys.size(); i++) {
-                all.add(results.get(i));
-            }
+
             if (isCancelRequested()) {
                 fail(cancelled());
                 return;
             }
-            whole = assemble.apply(Collections.unmodifiableList(all));
+            whole = entries.result();
         } catch (final Throwable fault) {
             fail(fault);
             return;
@@ -297,15 +408,25 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         succeed(whole);
     }
 
-    private QuorateException unbegun(final int index) {
-        final String what = kind + " of key \"" + KeyText.of(keys.get(index)) + "\" was not started: ";
+    private QuorateException unbegun(final byte[] key) {
+        if (unbegunCount++ < MAX_OWN_ERRORS) {
+            return unbegun("key \"" + KeyText.of(key) + '"');
+        }
+        if (sharedError == null) {
+            sharedError = unbegun("a key");
+        }
+        return sharedError;
+    }
+
+    private QuorateException unbegun(final String key) {
+        final String what = kind + " of " + key + " was not started: ";
         if (aborted) {
             return new OperationCancelledException(what + "its batch was cancelled", ErrorDetails.TRANSIENT);
         }
         final long timeoutMs = TimeUnit.NANOSECONDS.toMillis(timeoutNs);
         final QuorateException cause = outage;
         final String why = cause == null
-                ? "the " + timeoutMs + " ms deadline of its batch of " + keys.size() + " keys had passed"
+                ? "the " + timeoutMs + " ms deadline of its batch of " + entries.size() + " keys had passed"
                 : "the keys before it had all failed for " + timeoutMs + " ms; repeat it when the cluster answers";
         return new QuorumNotMetException(
                 what + why,
@@ -316,10 +437,8 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     }
 
     /** An invalid key says nothing about the cluster, so only retryable errors count. */
-    private void watchForOutage(final @Nullable QuorateException error) {
-        if (error == null) {
-            failingSinceNs.set(null);
-        } else if (error.retryable()) {
+    private void watchForOutage(final QuorateException error) {
+        if (error.retryable()) {
             final long nowNs = calls.env().nowNs();
             final Long sinceNs = failingSinceNs.compareAndExchange(null, nowNs);
             if (sinceNs != null && nowNs - sinceNs >= timeoutNs) {
@@ -328,39 +447,28 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         }
     }
 
-    private E succeeded(final T result) {
-        succeeded.incrementAndGet();
-        mayHaveApplied = true;
-        return entry.apply(result, null);
-    }
-
-    private E failed(final QuorateException error) {
-        if (error.outcome() == Outcome.INDETERMINATE) {
-            mayHaveApplied = true;
-        }
-        return entry.apply(null, error);
-    }
-
     private OperationCancelledException cancelled() {
-        final Outcome outcome =
-                kind != OperationKind.GET && mayHaveApplied ? Outcome.INDETERMINATE : Outcome.NOT_APPLIED;
+        final Outcome outcome = kind != OperationKind.GET && (mayHaveApplied || succeeded.get() > 0)
+                ? Outcome.INDETERMINATE
+                : Outcome.NOT_APPLIED;
         return new OperationCancelledException(
-                "a batch of " + keys.size() + ' ' + kind + "s was cancelled when " + succeeded.get() + " had succeeded",
+                "a batch of " + entries.size() + ' ' + kind + "s was cancelled when " + succeeded.get()
+                        + " had succeeded",
                 new ErrorDetails(outcome, null, true, List.of(), null));
     }
 
     /** A key of a batch whose caller is blocked. */
     private static final class WaitingItem extends WaitingCaller {
-        private final Batch<?, ?, ?>.Item item;
+        private final Batch<?>.Item item;
 
-        WaitingItem(final Batch<?, ?, ?>.Item item, final AdmissionState admissionState) {
+        WaitingItem(final Batch<?>.Item item, final AdmissionState admissionState) {
             this.item = item;
             admissionState(admissionState);
         }
     }
 
-    /** One key of the batch. */
-    private final class Item {
+    /** A key with an operation of its own. */
+    private final class Item extends OpenOperations.Operation implements Chunk.Successor {
 
         private final int index;
 
@@ -368,22 +476,105 @@ public final class Batch<T, E, R> extends CallFuture<R> {
             this.index = index;
         }
 
+        @Override
+        public DecisionHandler handler() {
+            return HANDLER;
+        }
+
+        @Override
+        public Object attachment() {
+            final AdmissionState admissionState = nextAdmissionState;
+            return admissionState == null ? this : new WaitingItem(this, admissionState);
+        }
+
+        @Override
+        public void onStarted(final long operationId) {
+            started(this, operationId);
+        }
+
         void decided(final OperationView view) {
-            inFlight.decrementAndGet();
-            final E result;
+            final boolean isOk;
             try {
-                final QuorateException error = view.error();
-                if (timesEachKey) {
-                    watchForOutage(error);
-                }
-                result = error == null ? succeeded(reader.read(view)) : failed(error);
+                isOk = take(index, view);
             } catch (final Throwable fault) {
-                fail(fault);
-                abort();
+                ended(this, 1, 0, fault);
                 return;
             }
-            end(index, result);
-            pump();
+            ended(this, 1, isOk ? 1 : 0, null);
+        }
+    }
+
+    /** Keys that share an operation. */
+    private final class Part extends OpenOperations.Operation implements Chunk {
+
+        private final int first;
+        private int offeredCount;
+        private int offeredBytes;
+        private int decidedCount;
+        private int successes;
+
+        Part(final int first, final int maxCount) {
+            this.first = first;
+            while (offeredCount < maxCount && fitsChunk(first + offeredCount)) {
+                offeredBytes += (int) entries.length(first + offeredCount++);
+            }
+        }
+
+        @Override
+        public OperationKind kind() {
+            return kind;
+        }
+
+        @Override
+        public boolean wantsPrevious() {
+            return wantPrevious;
+        }
+
+        @Override
+        public boolean hasBlockedCaller() {
+            return nextAdmissionState != null;
+        }
+
+        @Override
+        public int offeredCount() {
+            return offeredCount;
+        }
+
+        @Override
+        public int offeredBytes() {
+            return offeredBytes;
+        }
+
+        @Override
+        public byte[] key(final int position) {
+            return entries.key(first + position);
+        }
+
+        @Override
+        public byte[] value(final int position) {
+            return entries.value(first + position);
+        }
+
+        @Override
+        public Chunk.Successor newSuccessor(final int position) {
+            return new Item(first + position);
+        }
+
+        @Override
+        public void onTaken(final int count) {
+            inFlight.addAndGet(count);
+            begun = first + count;
+        }
+
+        @Override
+        public void onDecided(final int position, final OperationView view) {
+            successes += take(first + position, view) ? 1 : 0;
+            decidedCount++;
+        }
+
+        @Override
+        public void onEnd(final @Nullable Throwable fault) {
+            ended(this, decidedCount, successes, fault);
         }
     }
 }

@@ -17,6 +17,11 @@ public final class Pacing {
 
     private final Semaphore permits;
 
+    /** For the keys of blocking batches. A full client admits keys one by one, which is far slower than in chunks. */
+    private final Semaphore keyPermits;
+
+    private final int maxKeys;
+
     /**
      * Creates the pacing of one client.
      *
@@ -24,6 +29,8 @@ public final class Pacing {
      */
     public Pacing(final int maxInFlight) {
         this.permits = new Semaphore(Math.max(MIN_PERMITS, maxInFlight / IN_FLIGHT_PER_PERMIT), true);
+        this.maxKeys = maxInFlight - maxInFlight / 4;
+        this.keyPermits = new Semaphore(maxKeys, true);
     }
 
     /** Takes a permit if nobody has to wait for one. */
@@ -46,5 +53,16 @@ public final class Pacing {
 
     void end() {
         permits.release();
+    }
+
+    /** Like {@link #await}, for a batch. Returns the number of permits for {@link #endBatch}. */
+    int awaitBatch(final int keyCount, final long timeoutNs) throws InterruptedException {
+        return keyCount <= maxKeys && keyPermits.tryAcquire(keyCount, timeoutNs / 4, TimeUnit.NANOSECONDS)
+                ? keyCount
+                : 0;
+    }
+
+    void endBatch(final int taken) {
+        keyPermits.release(taken);
     }
 }

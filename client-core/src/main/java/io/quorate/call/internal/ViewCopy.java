@@ -47,7 +47,7 @@ public record ViewCopy(
     public static ViewCopy of(final OperationView view) {
         final QuorateException error = view.error();
         if (error != null) {
-            return new ViewCopy(error, false, 0, 0, false, false, 0, 0, false, NOTHING, 0);
+            return ofError(error);
         }
         return new ViewCopy(
                 null,
@@ -61,6 +61,15 @@ public record ViewCopy(
                 view.superseded(),
                 ByteBuffer.wrap(Values.copyOf(view)),
                 view.valueLength());
+    }
+
+    /**
+     * {@return the view of a failed operation}
+     *
+     * @param error its error
+     */
+    public static ViewCopy ofError(final QuorateException error) {
+        return new ViewCopy(error, false, 0, 0, false, false, 0, 0, false, NOTHING, 0);
     }
 
     @Override

@@ -109,6 +109,27 @@ public interface Engine {
     long getConfirmed(byte[] key, long timeoutNs, DecisionHandler handler, Object attachment);
 
     /**
+     * Whether this client's options let keys share an operation.
+     *
+     * @param kind get, put or delete
+     * @return false if {@link #beginChunk} would take none
+     */
+    default boolean takesChunks(final OperationKind kind) {
+        return false;
+    }
+
+    /**
+     * Starts keys of a batch as one operation. It refuses nothing: a key that it does not take needs {@link #begin}.
+     *
+     * @param chunk the keys, which are copied before it returns
+     * @param timeoutNs timeout of each key, from now
+     * @return id of the operation for {@link #cancel}, or {@link #NO_OPERATION} if it has taken no key
+     */
+    default long beginChunk(final Chunk chunk, final long timeoutNs) {
+        return NO_OPERATION;
+    }
+
+    /**
      * Starts a burst: sends of the next operations on this thread are batched per node until {@link #endBurst}.
      *
      * @return true if this thread now has a burst, which it must end soon; false if it needs none, or cannot have one

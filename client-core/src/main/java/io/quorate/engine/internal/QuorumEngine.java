@@ -11,6 +11,9 @@ import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
+import io.quorate.engine.internal.operation.ChunkSlot;
+import io.quorate.engine.internal.operation.ChunkStart;
+import io.quorate.engine.internal.operation.HandOver;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.operation.OperationCodes;
 import io.quorate.engine.internal.operation.OperationSetup;
@@ -88,6 +91,7 @@ public final class QuorumEngine implements Engine {
 
     private final ReadRepairer repairer;
     private final OperationStart start;
+    private final ChunkStart chunks;
     private final AtomicEngine atomic;
     private final RingManager rings;
     private final Heartbeat heartbeat;
@@ -142,7 +146,8 @@ public final class QuorumEngine implements Engine {
 
         this.gate = newGate(config, env);
         this.window = new SendWindow(() -> windowCapacity(limits.maxInFlight()));
-        this.slots = new SlotPool<>(limits.maxInFlight() + limits.maxLingering() + Shards.SPARE_SLOTS);
+        this.slots = new SlotPool<>(
+                limits.maxInFlight() + limits.maxLingering() + Shards.SPARE_SLOTS + ChunkStart.MAX_SLOTS);
 
         this.metrics =
                 new ClientMetrics(new EngineGauges(gate, () -> shards().lingeringCount(), repairQueue, stuckThreads));
@@ -180,6 +185,23 @@ public final class QuorumEngine implements Engine {
                 shards,
                 listener);
 
+        final HandOver handOver = new HandOver(protocol, slots, setup, reads);
+        final SlotPool<ChunkSlot> chunkSlots = new SlotPool<>(slots, ChunkStart.MAX_SLOTS);
+        chunkSlots.makeSlotsWith(index -> new ChunkSlot(
+                index,
+                chunkSlots.ownCount(),
+                window,
+                gate,
+                shards,
+                setup,
+                handOver,
+                reads,
+                accounting,
+                env,
+                metrics,
+                listener));
+        this.chunks = new ChunkStart(
+                replication, gate, env, running, topology, admission, chunkSlots, reads, stamps, accounting);
         final PhaseStart phases = new PhaseStart(env, topology, admission, slots, shards, setup, window);
         this.atomic = new AtomicEngine(
                 config.policy(),
@@ -360,6 +382,17 @@ public final class QuorumEngine implements Engine {
                 timeoutNs,
                 handler,
                 attachment);
+    }
+
+    @Override
+    public boolean takesChunks(final OperationKind kind) {
+        return chunks.takes(kind);
+    }
+
+    @Override
+    public long beginChunk(final Chunk chunk, final long timeoutNs) {
+        start.noteTimeout(timeoutNs);
+        return chunks.begin(chunk, timeoutNs);
     }
 
     @Override

@@ -177,13 +177,8 @@ public final class GetMachine implements QuorumMachine {
     private static void fixCandidate(final OperationState op, final Effects out) {
         op.candidateFixed = true;
 
-        if (op.found.candidate.result == ReplicaReply.ABSENT) {
-            op.confirmed = !op.found.ownTimestamps || op.isHeldByEnough(op.found.holders());
-            op.decide(Decision.OK, out);
-            return;
-        }
-        op.confirmed = op.isHeldByEnough(op.found.holders());
-        if (op.confirmed || op.eventual || op.found.ownTimestamps) {
+        op.confirmed = op.isConfirmed(op.found.candidate.result, op.found.holders());
+        if (op.needsNoWriteBack(op.confirmed)) {
             op.decide(Decision.OK, out);
             return;
         }

@@ -1,5 +1,6 @@
 package io.quorate.quorum.internal;
 
+import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -451,6 +452,16 @@ public final class OperationState {
     /** Whether so many replicas hold a get's result that no later get can miss it. */
     boolean isHeldByEnough(final int holders) {
         return sender.quorums.areMet(holders, confirmCount);
+    }
+
+    /** Whether a get's candidate is confirmed. No later get can find less than "absent". */
+    boolean isConfirmed(final int result, final int holders) {
+        return (result == ReplicaReply.ABSENT && !found.ownTimestamps) || isHeldByEnough(holders);
+    }
+
+    /** Whether a get with enough votes returns its candidate at once. */
+    boolean needsNoWriteBack(final boolean isConfirmed) {
+        return isConfirmed || eventual || found.ownTimestamps;
     }
 
     /** Sends the first request of a round to every replica. */

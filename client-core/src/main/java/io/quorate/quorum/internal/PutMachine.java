@@ -109,8 +109,8 @@ public final class PutMachine implements QuorumMachine {
         final boolean holdsNothing = (reply.timestamp() | reply.writerId()) == 0;
         op.found.learn(
                 replica, holdsNothing ? ReplicaReply.ABSENT : ReplicaReply.VALUE, reply.timestamp(), reply.writerId());
-        op.write.superseded |= reply.result() == ReplicaReply.KEPT_NEWER;
-        if (reply.previous() == ReplicaReply.PREVIOUS_UNKNOWN || reply.result() == ReplicaReply.EQUAL) {
+        op.write.superseded |= isSuperseded(reply.result());
+        if (!tellsPrevious(reply.result(), reply.previous())) {
             op.write.previousKnown = false;
             return;
         }
@@ -120,6 +120,15 @@ public final class PutMachine implements QuorumMachine {
         if (op.found.candidate.compareTo(previous, timestamp, writerId, op.found.ignoreWriters) < 0) {
             op.found.nominate(replica, previous, timestamp, writerId, reply);
         }
+    }
+
+    static boolean isSuperseded(final int result) {
+        return result == ReplicaReply.KEPT_NEWER;
+    }
+
+    /** A replica that had this very version reports the write itself as the previous state. */
+    static boolean tellsPrevious(final int result, final int previous) {
+        return previous != ReplicaReply.PREVIOUS_UNKNOWN && result != ReplicaReply.EQUAL;
     }
 
     private static void proceed(final OperationState op, final Effects out) {

@@ -49,6 +49,25 @@ public final class ValueBuffer {
         }
     }
 
+    /**
+     * Makes the content longer. The added bytes are undefined.
+     *
+     * @param moreBytes how many to add
+     * @return the array
+     */
+    public byte[] extend(final int moreBytes) {
+        if (capacity < length + moreBytes) {
+            replace(Arrays.copyOf(data, Integer.highestOneBit(2 * (length + moreBytes) - 1)));
+        }
+        length += moreBytes;
+        return data;
+    }
+
+    /** {@return the array with the content, valid until the next growth} */
+    public byte[] array() {
+        return data;
+    }
+
     private int grown(final int lengthBytes) {
         return Math.max(lengthBytes, Math.min(2 * capacity, LARGEST_STEP_BYTES));
     }

@@ -31,6 +31,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A callback blocks the owner of a shard. The test runs the watchdog's checks, and moves the time. */
 @Timeout(60)
@@ -66,6 +68,20 @@ class WatchdogTest {
         assertEquals(0, rig.gauges().inFlight());
         letOwnerReturn();
         assertEquals(1, rig.count(Counter.FAILED_DEADLINE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldTellWhetherItsWritesWereSentWhenABatchIsOverdue(final boolean isSent) throws InterruptedException {
+        rig.start();
+        final Runnable batch = () -> rig.engine().beginChunk(new TwoDeletes(), TIMEOUT_NS);
+        blockOwner(isSent ? batch : () -> {}, isSent ? () -> {} : batch);
+
+        assertEquals(isSent ? INDETERMINATE : NOT_APPLIED, errorAtDeadline().outcome());
+        assertEquals(isSent, answers.take().orElseThrow().version() != null);
+        assertEquals(0, rig.gauges().inFlight());
+        letOwnerReturn();
+        assertEquals(isSent ? 2 : 0, rig.replicas(KEY).get(0).pending.size());
     }
 
     @Test
@@ -219,5 +235,59 @@ class WatchdogTest {
     private void letOwnerReturn() throws InterruptedException {
         mayReturn.complete(null);
         owner.join();
+    }
+
+    private final class TwoDeletes implements Chunk {
+
+        @Override
+        public OperationKind kind() {
+            return OperationKind.DELETE;
+        }
+
+        @Override
+        public boolean wantsPrevious() {
+            return false;
+        }
+
+        @Override
+        public boolean hasBlockedCaller() {
+            return false;
+        }
+
+        @Override
+        public int offeredCount() {
+            return 2;
+        }
+
+        @Override
+        public int offeredBytes() {
+            return 2 * BYTES.length;
+        }
+
+        @Override
+        public byte[] key(final int position) {
+            return BYTES;
+        }
+
+        @Override
+        public byte[] value(final int position) {
+            return Rig.NOTHING;
+        }
+
+        @Override
+        public Successor newSuccessor(final int position) {
+            throw new AssertionError("a second answer");
+        }
+
+        @Override
+        public void onTaken(final int count) {}
+
+        @Override
+        public void onDecided(final int position, final OperationView view) {
+            answer(view, this);
+        }
+
+        @Override
+        public void onEnd(final Throwable fault) {}
     }
 }

@@ -15,6 +15,7 @@ import io.quorate.AtomicValue;
 import io.quorate.CallOptions;
 import io.quorate.CallbackQuorateClient;
 import io.quorate.Codec;
+import io.quorate.DeleteResult;
 import io.quorate.GetResult;
 import io.quorate.KeyResult;
 import io.quorate.Lease;
@@ -79,7 +80,7 @@ class EveryMethodTest {
             .start();
     private final QuorateClient client = cluster.clientBuilder()
             .requestTimeout(Duration.ofSeconds(60))
-            .batchConcurrency(2)
+            .batchConcurrency(4)
             .connect();
     private final Map<String, String> plain = new HashMap<>();
     private final Map<String, String> atomic = new HashMap<>();
@@ -289,6 +290,8 @@ class EveryMethodTest {
                     newest.put(key, put.version());
                     plain.put(key, call.values.get(i));
                 }
+            } else if (one.result() instanceof DeleteResult) {
+                plain.remove(key);
             } else {
                 assertEquals(plain.get(key), valueOf(one.result()));
             }

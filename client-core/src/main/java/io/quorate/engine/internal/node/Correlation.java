@@ -37,6 +37,11 @@ public final class Correlation {
         return correlationId & (-1L << SLOT_SHIFT);
     }
 
+    /** The id of an operation's first send to a replica. */
+    public static long firstSend(final long operationId, final int replica) {
+        return operationId | ((long) replica << REPLICA_SHIFT);
+    }
+
     /** The generation after one, on a shard. Never 0, so that no id is. */
     public static int nextGeneration(final int generation, final int shard) {
         return Math.max((generation | (MAX_SHARDS - 1)) + 1, MAX_SHARDS) | shard;

@@ -17,6 +17,7 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.Transport;
 import io.quorate.transport.internal.FrameListener;
+import io.quorate.transport.internal.ReplyRun;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -591,7 +592,7 @@ public final class Node {
     }
 
     /** The connection to one address of the node, and its listener. Once it is replaced, its sends still end, but its state means nothing. */
-    private final class Route implements ReplicaListener, FrameListener {
+    private final class Route implements ReplicaListener, FrameListener, ReplyRun.Source {
         private final ReplicaConnection connection;
 
         Route(final NodeDescriptor to) {
@@ -603,6 +604,11 @@ public final class Node {
             return !hasSuccessor && trust.isFrom(frame.incarnationHigh(), frame.incarnationLow())
                     ? replies.onFrame(Node.this)
                     : null;
+        }
+
+        @Override
+        public ReplyRun newRun() {
+            return replies.newRun(Node.this);
         }
 
         @Override

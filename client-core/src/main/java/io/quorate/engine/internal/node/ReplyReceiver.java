@@ -2,6 +2,7 @@ package io.quorate.engine.internal.node;
 
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.internal.FrameListener;
+import io.quorate.transport.internal.ReplyRun;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,4 +18,6 @@ public interface ReplyReceiver {
     void onReply(Node node, long correlationId, ReplicaReply reply);
 
     void onFailure(Node node, long correlationId, int fate, int code, @Nullable String detail);
+
+    ReplyRun newRun(Node node);
 }

@@ -63,6 +63,16 @@ public final class Topology {
         return true;
     }
 
+    /** Whether no node is an older server. */
+    public boolean areAllQuorateNodes() {
+        for (final Node node : nodes) {
+            if (node.capabilities(quorate) != Capabilities.QUORATE_NODE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private boolean isHealthyQuorateNode(final Node node) {
         return node.capabilities(quorate) == Capabilities.QUORATE_NODE && !node.isUnhealthy();
     }

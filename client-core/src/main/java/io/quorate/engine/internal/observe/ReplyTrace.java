@@ -18,25 +18,47 @@ public final class ReplyTrace {
     private @Nullable OperationKind operation;
 
     private @Nullable GuardedTrace follower;
+    private long chosenId;
 
     private @Nullable String last;
     private long lastNs;
     private @Nullable String decider;
     private long decidedNs;
     private boolean complete;
+    private boolean isDecided;
 
     public ReplyTrace(final GuardedListener listener) {
         this.listener = listener;
     }
 
-    /** Begins with an operation, or a read repair if the kind is null. Returns who follows it, or null. */
-    public @Nullable GuardedTrace begin(final @Nullable OperationKind kind) {
+    /** Begins with an operation, or a read repair if the kind is null.  */
+    public void begin(final @Nullable OperationKind kind) {
         operation = kind;
         follower = kind == null ? null : listener.onStart(kind);
+        chosenId = follower == null ? 0 : follower.requestId();
         last = null;
         decider = null;
         complete = true;
-        return follower;
+        isDecided = false;
+    }
+
+    /** In place of {@link #begin}: continues the trace of a key that its chunk hands over. */
+    public void continueFrom(final ReplyTrace before) {
+        operation = before.operation;
+        follower = before.follower;
+        last = before.last;
+        lastNs = before.lastNs;
+        decider = before.decider;
+        decidedNs = before.decidedNs;
+        complete = before.complete;
+        isDecided = before.isDecided;
+        before.operation = null;
+        before.follower = null;
+    }
+
+    /** The request id that the operation's follower has chosen, or else its own. */
+    public long requestIdOr(final long ownId) {
+        return follower == null ? ownId : chosenId;
     }
 
     /** Records a reply, before the machine handles it. */
@@ -70,6 +92,10 @@ public final class ReplyTrace {
 
     /** Records the decision. The last reply so far decided a successful operation. */
     public void decided(final int decision, final OperationView view) {
+        if (isDecided) {
+            return;
+        }
+        isDecided = true;
         if (follower != null) {
             follower.onEnd(view.error());
         }

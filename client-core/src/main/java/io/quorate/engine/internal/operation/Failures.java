@@ -87,6 +87,15 @@ final class Failures {
         };
     }
 
+    /** The error of a key that needed a slot of its own, and got none. {@code sent} is as for {@link #fromOutside}. */
+    static QuorateException dropped(final byte operation, final @Nullable Version sent) {
+        final Outcome outcome = sent == null ? Outcome.NOT_APPLIED : Outcome.INDETERMINATE;
+        return new OverloadedException(
+                OperationCodes.nameOf(operation) + " (" + outcome + ") could not continue: the client has no free slot,"
+                        + " or no memory; see ringHealth(), and slow down",
+                details(outcome, sent, true, List.of()));
+    }
+
     static QuorateException of(final OperationFacts facts, final OperationState state) {
         // Whether an operation on an atomic key is in doubt is not for one of its phases to say.
         final boolean isWrite = facts.operation() != OperationCodes.GET && !OperationCodes.isPhase(facts.operation());

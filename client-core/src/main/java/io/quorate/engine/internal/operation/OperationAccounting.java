@@ -27,6 +27,7 @@ import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,11 +67,12 @@ public final class OperationAccounting {
         return median.medianNs();
     }
 
-    void begun(final byte operation) {
-        metrics.increment(
+    void begun(final byte operation, final int count) {
+        metrics.add(
                 operation == OperationCodes.GET
                         ? Counter.GETS
-                        : operation == OperationCodes.PUT ? Counter.PUTS : Counter.DELETES);
+                        : operation == OperationCodes.PUT ? Counter.PUTS : Counter.DELETES,
+                count);
     }
 
     public void refused(final byte operation, final QuorateException error) {
@@ -204,7 +206,7 @@ public final class OperationAccounting {
         }
     }
 
-    void decided(final byte operation, final OperationState state, final OperationView view, final long latencyNs) {
+    void decided(final byte operation, final OperationView view, final long latencyNs) {
         final QuorateException error = view.error();
         if (error instanceof ClockSkewException) {
             stamps.refused();
@@ -212,15 +214,30 @@ public final class OperationAccounting {
         if (OperationCodes.isPhase(operation)) {
             return;
         }
-        if (error == null && operation == OperationCodes.GET && !state.confirmed()) {
+        if (error == null) {
+            countSuccess(operation, view, latencyNs);
+        } else {
+            countEnd(operation, error, latencyNs);
+        }
+        tellEnd(operation, error, latencyNs);
+    }
+
+    private void countSuccess(final byte operation, final OperationView view, final long latencyNs) {
+        if (operation == OperationCodes.GET && !view.confirmed()) {
             metrics.increment(Counter.UNCONFIRMED_GETS);
-        } else if (error == null
-                && operation != OperationCodes.GET
-                && state.write().superseded()) {
+        } else if (operation != OperationCodes.GET && view.superseded()) {
             metrics.increment(Counter.SUPERSEDED_WRITES);
         }
+        countEnd(operation, null, latencyNs);
+    }
+
+    /** Records the end of a call that was answered without its owner. The listener runs on the executor. */
+    void failedFromOutside(
+            final byte operation, final QuorateException error, final long latencyNs, final Executor executor) {
         countEnd(operation, error, latencyNs);
-        tellEnd(operation, error, latencyNs);
+        if (!listener.isSilent()) {
+            executor.execute(() -> tellEnd(operation, error, latencyNs));
+        }
     }
 
     /** Records the end of a caller's operation. Runs no user code. */

@@ -7,7 +7,6 @@ import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
-import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.ReplyTrace;
 import io.quorate.engine.internal.operation.Repairs.Repair;
 import io.quorate.engine.internal.read.ReadPlanner;
@@ -15,10 +14,8 @@ import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
-import io.quorate.engine.internal.slot.Slot;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.slot.WaitingCaller;
-import io.quorate.error.QuorateException;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -31,7 +28,6 @@ import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.transport.Capabilities;
-import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -50,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> The caller until {@link #start}, then its {@link Shard}. Only {@link #answerFromOutside} runs on others.
  * <b>Allocation.</b> None in steady state.
  */
-public final class OperationSlot extends Slot implements Effects, OperationFacts {
+public final class OperationSlot extends SendingSlot implements Effects, OperationFacts {
     /** The first slots, used at normal load, may keep larger buffers than the many that only a burst needs. */
     private static final int USUAL_SLOTS = 256;
 
@@ -58,22 +54,16 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     private static final int KEPT_BYTES_AFTER_BURST = 2 * 1024;
 
     private static final String UNMADE = "this client could not make the request, for example for lack of memory";
-    private static final String STALE_ROSTER = "the replicas' stores have changed since the operation began";
-    private static final String SILENT = "no answer within the attempt timeout";
-    private static final String EVENT = "an event of an operation";
+
     private static final String FOREIGN_STORE = "its answer came from a store that is not known to be this member's";
     private static final String SHARED_STORE = "its answer came from the store of another replica, which has one vote";
-    /** Delay before an operation is checked again after an exception in the middle of its events. */
-    private static final long LOOK_AGAIN_NS = 10_000_000;
-
-    private static final long LONGEST_EXTENSION_NS = 500_000_000;
 
     private final SlotPool<OperationSlot> slots;
 
     private final SendWindow.Ticket ticket;
 
     private final AdmissionGate gate;
-    private final Shards shards;
+
     private final CurrentTopology topology;
     private final OperationSetup setup;
     private final RetryBudget retryBudget;
@@ -82,8 +72,6 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     private final Repairs repairs;
     private final OperationAccounting accounting;
     private final Env env;
-    private final ClientMetrics metrics;
-    private final GuardedListener listener;
 
     private final AnswerRight right = new AnswerRight();
     private final OperationState state = new OperationState();
@@ -96,15 +84,15 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     private final DecisionView view = new DecisionView(this, request, state);
     private final @Nullable ReplyTrace trace;
 
-    @SuppressWarnings("NullAway.Init") // set by onStart, before any other event
-    private Shard shard;
-
     private boolean isLingering;
 
     /** Whether the machine has not begun, because the send window was full. */
     private boolean isQueued;
 
     private boolean hasPermit;
+
+    /** Whether the machine begins with sends that its chunk has made. */
+    private boolean isReplaying;
 
     /**
      * Whether the operation was queued, or anything has failed. Only then are {@link #ticket}, {@link #failures} and
@@ -145,14 +133,13 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             final Env env,
             final ClientMetrics metrics,
             final GuardedListener listener) {
-        super(index);
+        super(index, shards, metrics, listener);
         this.slots = slots;
 
         this.gate = gate;
 
-        this.ticket =
-                window.newTicket(() -> shards.tick(id()), () -> shards.stuck().isBetterOffElsewhere(id()));
-        this.shards = shards;
+        this.ticket = newTicket(window);
+
         this.topology = topology;
         this.setup = setup;
         this.retryBudget = retryBudget;
@@ -161,8 +148,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         this.repairs = repairs;
         this.accounting = accounting;
         this.env = env;
-        this.metrics = metrics;
-        this.listener = listener;
+
         this.trace = listener.hearsReplies() ? new ReplyTrace(listener) : null;
     }
 
@@ -241,29 +227,35 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     }
 
     void describe(final byte newOperation, final long newAccountedBytes) {
+        describeUntraced(newOperation, newAccountedBytes);
+        if (trace != null) {
+            trace.begin(newOperation > OperationCodes.DELETE ? null : OperationKind.of(newOperation));
+            request.requestId(trace.requestIdOr(request.requestId()));
+        }
+    }
+
+    void describeUntraced(final byte newOperation, final long newAccountedBytes) {
         operation = newOperation;
         accountedBytes = newAccountedBytes;
         isLingering = false;
-        if (trace != null) {
-            final GuardedTrace follower =
-                    trace.begin(newOperation > OperationCodes.DELETE ? null : OperationKind.of(newOperation));
-            if (follower != null) {
-                request.requestId(follower.requestId());
-            }
-        }
     }
 
     /** Hands the operation to its shard, and returns its id. If this throws, {@link #giveUp} must follow. */
     long start(final QuorumMachine newMachine, final long routingHash, final long nowNs) {
+        open(newMachine, nowNs, state.mayHaveApplied());
+        return shards.start(this, routingHash, nowNs);
+    }
+
+    /** The last step of filling it. From here on, its caller can be answered. */
+    void open(final QuorumMachine newMachine, final long calledNs, final boolean mayHaveApplied) {
         if (machine != newMachine) {
             machine = newMachine;
         }
-        beginNs = nowNs;
-        state.nowNs(nowNs);
+        beginNs = calledNs;
+        state.nowNs(calledNs);
         if (handler != null) {
-            right.open(request.finalDeadlineNs(), state.mayHaveApplied());
+            right.open(request.finalDeadlineNs(), mayHaveApplied);
         }
-        return shards.start(this, routingHash, nowNs);
     }
 
     @Override
@@ -275,8 +267,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             readClock();
             final long timeoutNs = request.finalDeadlineNs() - beginNs;
             if (isStartedByOwner() && operation <= OperationCodes.DELETE) {
-                // It has waited for callbacks to return, and a short such wait must not use up a short timeout.
-                final long deadlineNs = request.finalDeadlineNs() + Math.min(elapsedNs(), LONGEST_EXTENSION_NS);
+                final long deadlineNs = extended(request.finalDeadlineNs(), elapsedNs());
                 state.deadlineNs(deadlineNs);
                 request.limits(setup.attemptTimeoutNs(), deadlineNs);
                 right.deadlineNs(deadlineNs);
@@ -292,7 +283,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
                 isQueued = true;
                 needsFullReset = true;
                 wakeAt(Math.min(setup.attemptTimeoutNs(), request.finalDeadlineNs() - beginNs) + beginNs);
-                ticket.enqueue(state.nowNs(), latestBeginNs);
+                ticket.enqueue(1, state.nowNs(), latestBeginNs);
             }
         } catch (final Throwable fault) {
             lookAgainAfter(fault);
@@ -367,6 +358,58 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         slots.release(this);
     }
 
+    // ---- a key that its chunk hands over; see HandOver
+
+    void continueTrace(final ReplyTrace ofChunk) {
+        request.requestId(ofChunk.requestIdOr(request.requestId()));
+        Objects.requireNonNull(trace).continueFrom(ofChunk);
+    }
+
+    /** In place of {@link #onStart}: begins the machine at the time of the chunk's sends, without sending. */
+    void replayStart(final Shard owner, final long newKeyHash, final long sentNs) {
+        shard = owner;
+        keyHash = newKeyHash;
+        isQueued = false;
+        hasPermit = handler != null;
+        state.nowNs(sentNs);
+        queuedNs = elapsedNs();
+        isReplaying = true;
+        try {
+            machine.begin(state, this);
+        } finally {
+            isReplaying = false;
+        }
+        readClock();
+    }
+
+    /** The chunk has checked the reply's store, and has recorded it for health and metrics. */
+    void replayReply(final int replica, final ReplicaReply reply) {
+        sends.claim(correlationIdOf(replica));
+        try {
+            if (admitVote(replica, reply)) {
+                state.reserve(replica, reply.valueLength());
+                machine.onReply(state, replica, 0, reply, this);
+            }
+        } catch (final Throwable fault) {
+            endUntaken(replica, fault);
+        }
+    }
+
+    void replayFailure(final int replica, final int fate, final int code, final @Nullable String detail) {
+        sends.claim(correlationIdOf(replica));
+        try {
+            needsFullReset = true;
+            noteFailure(replica, fate, code, detail);
+            machine.onFailure(state, replica, 0, fate, this);
+        } catch (final Throwable fault) {
+            endUntaken(replica, fault);
+        }
+    }
+
+    boolean expects(final long correlationId) {
+        return sends.isExpected(correlationId);
+    }
+
     // ---- the machine's sends and wake-ups
 
     @Override
@@ -388,7 +431,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     @Override
     public void sendFirst(final int n, final byte kind, final int versionMask, final long deadlineNs) {
         sends.beginFirst(n, kind, versionMask, state.nowNs());
-        for (int replica = 0; replica < n; replica++) {
+        for (int replica = 0; replica < n && !isReplaying; replica++) {
             if (replica == 0 || versionMask != 0) {
                 request.kind((versionMask & 1 << replica) == 0 ? kind : ReplicaRequest.READ_VERSION);
             }
@@ -396,35 +439,15 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         }
     }
 
-    /** Hands the request to a replica's connection. Returns whether that has accepted it. */
     private boolean transmit(final long correlationId, final int replica, final long deadlineNs) {
         final int nodeIndex = replicas.nodeIndex(replica);
-        final Node node = replicas.nodeAt(nodeIndex);
-        final int roster = replicas.roster(replica, nodeIndex);
-        try {
-            if (roster != node.roster()) {
-                fail(correlationId, ReplicaListener.STALE_EPOCH, ReplicaListener.CODE_STALE_ROSTER, STALE_ROSTER);
-                return false;
-            }
-            request.roster(roster);
-            final int result = node.send(correlationId, request, request.deadlineOn(node, state.nowNs(), deadlineNs));
-            if (result == ReplicaConnection.ACCEPTED) {
-                shard.traffic().sent(node);
-                return true;
-            }
-            notSent(correlationId, node, result);
-        } catch (final Throwable fault) {
-            listener.onTransportFault("a send", fault);
-            fail(correlationId, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_UNKNOWN, Failures.textOf(fault));
-        }
-        return false;
-    }
-
-    /** Ends a send after the present event, unless the transport has ended it already. */
-    private void fail(final long correlationId, final int fate, final int code, final @Nullable String detail) {
-        if (sends.claim(correlationId)) {
-            shard.failLater(this, correlationId, fate, code, detail);
-        }
+        return transmit(
+                correlationId,
+                replicas.nodeAt(nodeIndex),
+                replicas.roster(replica, nodeIndex),
+                request,
+                state.nowNs(),
+                deadlineNs);
     }
 
     private long correlationIdOf(final int send) {
@@ -441,22 +464,6 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             }
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
-        }
-    }
-
-    private void notSent(final long correlationId, final Node node, final int result) {
-        switch (result) {
-            case ReplicaConnection.BACK_PRESSURED -> {
-                metrics.increment(Counter.BACK_PRESSURED);
-                fail(correlationId, QuorumMachine.NOT_YET, ReplicaListener.CODE_OVERLOADED, "connection is full");
-            }
-            case ReplicaConnection.CLOSED ->
-                fail(correlationId, ReplicaListener.NOT_SENT, ReplicaListener.CODE_CLOSED, "connection is closed");
-            default -> {
-                metrics.increment(Counter.NOT_CONNECTED);
-                final int fate = node.mayTakeSoon() ? QuorumMachine.NOT_YET : ReplicaListener.NOT_SENT;
-                fail(correlationId, fate, ReplicaListener.CODE_DISCONNECTED, node.lastProblem());
-            }
         }
     }
 
@@ -689,10 +696,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             noteNewReply(send, node, replyNs, reply);
         }
         if (isLingering && operation != OperationCodes.REPAIR) {
-            shard.traffic().repliedLate();
-            if (!listener.isSilent()) {
-                listener.onLateReply(node.name(), replyNs);
-            }
+            noteLateReply(node, replyNs);
         }
         if (trace != null) {
             trace.replied(node.name(), sends.kind(send), replyNs, elapsedNs());
@@ -714,11 +718,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         needsFullReset = true;
         final int end = QuorumMachine.fateOf(fate, code);
         if (!sends.isFormer(send)) {
-            failures.note(replica, end == QuorumMachine.NOT_YET ? ReplicaListener.NOT_SENT : end, code, detail);
-            node(replica).failedInEpoch(request.ringEpoch(), code);
-            if (code == ReplicaListener.CODE_NO_VOTE) {
-                state.noteNoVote(replica);
-            }
+            noteFailure(replica, end, code, detail);
         }
         final Node node = sends.node(send, replicas);
         if (state.isPlanned() && sends.kind(send) != ReplicaRequest.REPAIR) {
@@ -729,6 +729,14 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             trace.failed(node.name(), sends.kind(send), state.nowNs() - sends.sentNs(send), code);
         }
         machine.onFailure(state, replica, sends.attempt(send), end, this);
+    }
+
+    private void noteFailure(final int replica, final int fate, final int code, final @Nullable String detail) {
+        failures.note(replica, fate == QuorumMachine.NOT_YET ? ReplicaListener.NOT_SENT : fate, code, detail);
+        node(replica).failedInEpoch(request.ringEpoch(), code);
+        if (code == ReplicaListener.CODE_NO_VOTE) {
+            state.noteNoVote(replica);
+        }
     }
 
     /** Ends a send whose end the machine missed because of an exception. Otherwise the operation would never retire. */
@@ -757,12 +765,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             final int send = Long.numberOfTrailingZeros(rest);
             sends.claim(correlationIdOf(send));
             machine.onFailure(state, Sends.replicaOf(send), sends.attempt(send), ReplicaListener.MAYBE_APPLIED, this);
-            final Node node = sends.node(send, replicas);
-            // Count the silence against the node's health now: at high rates, no operation lingers until its attempt
-            // timeout.
-            if (node.isSilent(state.nowNs())) {
-                node.unanswered(sends.sentNs(send), state.nowNs());
-            }
+            noteDisowned(sends.node(send, replicas), sends.sentNs(send), state.nowNs());
         }
     }
 
@@ -792,7 +795,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     }
 
     /** The last step of every event. After it, the slot may belong to another thread. */
-    private void afterEvent() {
+    void afterEvent() {
         try {
             if (state.awaitsRing()) {
                 readClock();
@@ -826,8 +829,8 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
                 disownAll();
             }
         }
-        if (!state.isRetired() && !shard.reserves().tryLinger(this)) {
-            shards.linger(id());
+        if (!state.isRetired()) {
+            takeLingeringPlace();
         }
     }
 
@@ -864,9 +867,9 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
                 trace.decided(decision, view);
             }
             if (isCountedHere) {
-                accounting.decided(operation, state, view, elapsedNs());
+                accounting.decided(operation, view, elapsedNs());
             }
-            if (state.isPlanned() && decision == Decision.OK) {
+            if (state.isPlanned() && decision == Decision.OK && answered != null) {
                 reads.succeeded(keyHash, elapsedNs() - queuedNs);
             }
         } catch (final Throwable fault) {
@@ -910,7 +913,9 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             if (right.tryTake(seen)) {
                 try {
                     if (!AnswerRight.isCounted(seen) && !OperationCodes.isPhase(kind)) {
-                        countFromOutside(kind, failed.error(), tookNs, executor);
+                        // Its bytes stay counted for as long as the slot holds them.
+                        gate.leave(0);
+                        accounting.failedFromOutside(kind, failed.error(), tookNs, executor);
                     }
                 } finally {
                     if (call instanceof WaitingCaller caller && caller.isOnlyWoken()) {
@@ -924,16 +929,6 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
                 }
                 return;
             }
-        }
-    }
-
-    private void countFromOutside(
-            final byte kind, final QuorateException error, final long tookNs, final Executor executor) {
-        // Its bytes stay counted for as long as the slot holds them.
-        gate.leave(0);
-        accounting.countEnd(kind, error, tookNs);
-        if (!listener.isSilent()) {
-            executor.execute(() -> accounting.tellEnd(kind, error, tookNs));
         }
     }
 

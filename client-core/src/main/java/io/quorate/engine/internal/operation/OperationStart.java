@@ -154,7 +154,7 @@ public final class OperationStart {
             slot.planRead(current, ringSlot, areHealthy, keyHash, nowNs, loop);
             slot.describe(operation, keyLength);
             if (loop == null) {
-                accounting.begun(operation);
+                accounting.begun(operation, 1);
             } else {
                 loop.traffic().beganGet();
             }
@@ -244,7 +244,7 @@ public final class OperationStart {
                 reads.wrote(keyHash, valueLength);
             }
             slot.describe(operation, bytes);
-            accounting.begun(operation);
+            accounting.begun(operation, 1);
             return slot.start(hasVersion ? protocol.put() : protocol.linearizablePut(), keyHash, nowNs);
         } catch (final Throwable fault) {
             giveUp(slot, bytes);

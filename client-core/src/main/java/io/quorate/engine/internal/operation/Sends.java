@@ -89,12 +89,16 @@ final class Sends {
 
     /** Stops expecting the end of a send; false if it was not expected. */
     boolean claim(final long correlationId) {
-        final int send = numberOf(correlationId);
-        if ((expected & 1L << send) == 0 || attempt(send) != Correlation.attempt(correlationId)) {
+        if (!isExpected(correlationId)) {
             return false;
         }
-        expected &= ~(1L << send);
+        expected &= ~(1L << numberOf(correlationId));
         return true;
+    }
+
+    boolean isExpected(final long correlationId) {
+        final int send = numberOf(correlationId);
+        return (expected & 1L << send) != 0 && attempt(send) == Correlation.attempt(correlationId);
     }
 
     /** Notes the first send to each of n replicas. */

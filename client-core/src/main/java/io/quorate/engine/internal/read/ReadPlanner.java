@@ -112,6 +112,41 @@ public final class ReadPlanner {
         }
     }
 
+    /** Whether every get asks every replica, be it only for the version. */
+    public boolean asksAll() {
+        return fanOut == ReadFanOut.ALL;
+    }
+
+    /** The replica that a key of a batch asks for its large value. */
+    public int valueReplica(final Topology topology, final int ringSlot) {
+        int best = 0;
+        long lowest = Long.MAX_VALUE;
+        for (int i = 0; i < topology.ring().replicaCount(ringSlot); i++) {
+            final long cost = costOf(topology.node(topology.ring().replica(ringSlot, i)), true);
+            if (cost < lowest) {
+                lowest = cost;
+                best = i;
+            }
+        }
+        return best;
+    }
+
+    /** When the get of a large value hedges. */
+    public long hedgeDueNs(final long sentNs) {
+        return largeDelay.dueNs(sentNs);
+    }
+
+    /** Gives a get the plan whose first requests its batch has sent: see {@link #valueReplica}. */
+    public void planAsSent(
+            final OperationState state, final int replicaCount, final int valueReplica, final long sentNs) {
+        final ReadPlan plan = state.planRead();
+        plan.ask(ReadFanOut.ALL, ReadPlan.Values.FROM_ONE);
+        for (int i = 0; i < replicaCount; i++) {
+            plan.cost(i, i == valueReplica ? 0 : 1);
+        }
+        plan.hedgeAt(hedgeDueNs(sentNs), largeDelay.gridNs());
+    }
+
     /** A get that asks all replicas has no other reason for a plan. */
     private boolean isPlannedAsLarge(final long keyHash) {
         return fanOut == ReadFanOut.ALL || sizes.isLarge(keyHash);
@@ -177,7 +212,11 @@ public final class ReadPlanner {
 
     /** Learns how long a replica took for a read of a planned get. */
     public void replied(final OperationState state, final int replica, final Node node, final long replyNs) {
-        if (state.asksLargeValue(replica)) {
+        replied(node, state.asksLargeValue(replica), replyNs);
+    }
+
+    public void replied(final Node node, final boolean hasAskedLargeValue, final long replyNs) {
+        if (hasAskedLargeValue) {
             node.largeValueSpeed().replied(replyNs);
         } else {
             node.readSpeed().replied(replyNs);
@@ -212,9 +251,19 @@ public final class ReadPlanner {
         if (state.replicasAhead() != 0) {
             // Read repair needs the newest value, and this get has seen only its version.
             sizes.readWholeNext(keyHash);
-        } else if (state.candidate().result() == ReplicaReply.VALUE) {
-            sizes.saw(keyHash, state.candidateValue().length());
         } else if (state.candidate().isKnown()) {
+            found(
+                    keyHash,
+                    state.candidate().result() == ReplicaReply.VALUE,
+                    state.candidateValue().length());
+        }
+    }
+
+    /** Learns from the result of a get. */
+    public void found(final long keyHash, final boolean exists, final int valueBytes) {
+        if (exists) {
+            sizes.saw(keyHash, valueBytes);
+        } else {
             sizes.sawNone(keyHash);
         }
     }

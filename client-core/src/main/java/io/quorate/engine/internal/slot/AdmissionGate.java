@@ -123,8 +123,22 @@ public final class AdmissionGate {
         return true;
     }
 
+    /** Whether {@link #enterAll} would succeed now. */
+    public boolean hasCapacity(final int operations, final long bytes) {
+        return isOpen && !hasWaiters() && !isBeyondLimits(counts.get() + operations + (bytes << OPERATION_BITS));
+    }
+
+    /** Admits several operations, or none of them. */
+    public boolean enterAll(final int operations, final long bytes) {
+        return !hasWaiters() && enterIfFree(operations, bytes);
+    }
+
     public void leave(final long bytes) {
-        giveBack(1 + (bytes << OPERATION_BITS));
+        leaveAll(1, bytes);
+    }
+
+    public void leaveAll(final int operations, final long bytes) {
+        giveBack(operations + (bytes << OPERATION_BITS));
     }
 
     /** Frees the bytes of an operation that has left without them, because its slot still held its value. */
@@ -257,7 +271,7 @@ public final class AdmissionGate {
     private void serveFromTheFront() {
         for (Waiter first = waiters.peek(); first != null; first = waiters.peek()) {
             if (!first.isSettled.get()) {
-                if (!enterIfFree(first.bytes)) {
+                if (!enterIfFree(1, first.bytes)) {
                     return;
                 }
                 if (first.isSettled.compareAndSet(false, true)) {
@@ -272,10 +286,10 @@ public final class AdmissionGate {
     }
 
     /** Unlike {@link #enter}, it never exceeds a limit temporarily, since undoing that would have to wake the queue. */
-    private boolean enterIfFree(final long operationBytes) {
+    private boolean enterIfFree(final int operations, final long operationBytes) {
         while (true) {
             final long before = counts.get();
-            final long entered = before + 1 + (operationBytes << OPERATION_BITS);
+            final long entered = before + operations + (operationBytes << OPERATION_BITS);
             if (isBeyondLimits(entered)) {
                 refusedCounts = entered;
                 return false;

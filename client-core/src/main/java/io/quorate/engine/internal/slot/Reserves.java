@@ -62,7 +62,7 @@ public final class Reserves {
 
     /** A slot that returns to this loop; null if all are in use. */
     public <S extends Slot> @Nullable S acquire(final SlotPool<S> pool) {
-        final S slot = freeCount > 0 ? pool.get(freeSlots[--freeCount]) : pool.acquire();
+        final S slot = freeCount > 0 ? pool.getOwn(freeSlots[--freeCount]) : pool.acquire();
         if (slot != null) {
             slot.staysOnLoop = true;
         }
@@ -70,7 +70,7 @@ public final class Reserves {
     }
 
     void release(final Slot slot) {
-        lingeringPlaces += slot.isLingeringLocally ? 1 : 0;
+        lingeringPlaces += slot.isLingeringLocally ? slot.weight : 0;
         if (slot.staysOnLoop && freeCount < freeSlots.length) {
             slot.free();
             freeSlots[freeCount++] = slot.index;
@@ -82,7 +82,7 @@ public final class Reserves {
     /** Takes a permit of the send window, unless others wait for one. */
     public boolean tryTakePermit() {
         if (permits == 0 || window.hasWaiters()) {
-            return window.tryEnter();
+            return window.tryEnter(1);
         }
         permits--;
         return true;
@@ -98,8 +98,8 @@ public final class Reserves {
 
     /** Lets a decided operation wait for late replies, if this shard has a place for it. */
     public boolean tryLinger(final Slot slot) {
-        slot.isLingeringLocally = lingeringPlaces > 0;
-        lingeringPlaces -= slot.isLingeringLocally ? 1 : 0;
+        slot.isLingeringLocally = lingeringPlaces >= slot.weight;
+        lingeringPlaces -= slot.isLingeringLocally ? slot.weight : 0;
         return slot.isLingeringLocally;
     }
 

@@ -58,21 +58,21 @@ public final class SendWindow {
         return first != null;
     }
 
-    /** Takes a permit if one is free and nobody waits. */
-    boolean tryEnter() {
-        return first == null && takePermit();
+    /** Takes permits if so many are free and nobody waits. */
+    public boolean tryEnter(final int permits) {
+        return first == null && take(permits);
     }
 
     /** Returns permits from {@link #tryEnter}. */
-    void leave(final int permits, final long nowNs) {
+    public void leave(final int permits, final long nowNs) {
         admitted.addAndGet(-permits);
         admitWaiters(nowNs);
     }
 
-    private boolean takePermit() {
+    private boolean take(final int permits) {
         final int limit = capacity.getAsInt();
-        for (int count = admitted.get(); count < limit; count = admitted.get()) {
-            if (admitted.compareAndSet(count, count + 1)) {
+        for (int count = admitted.get(); count + permits <= limit; count = admitted.get()) {
+            if (admitted.compareAndSet(count, count + permits)) {
                 return true;
             }
         }
@@ -93,7 +93,7 @@ public final class SendWindow {
         for (Ticket ticket = first; ticket != null; ticket = first) {
             if (nowNs - ticket.latestNs > 0 || ticket.isStuck.getAsBoolean()) {
                 unlink(ticket);
-            } else if (!isClosed && takePermit()) {
+            } else if (!isClosed && take(ticket.permits)) {
                 unlink(ticket);
                 ticket.state = ADMITTED;
                 return ticket;
@@ -146,6 +146,7 @@ public final class SendWindow {
         private boolean isShared;
 
         private int state = OUTSIDE;
+        private int permits;
         private long latestNs;
         private @Nullable Ticket previous;
         private @Nullable Ticket next;
@@ -156,8 +157,9 @@ public final class SendWindow {
         }
 
         /** Joins the queue. After {@code newLatestNs} it is passed over. */
-        public void enqueue(final long nowNs, final long newLatestNs) {
+        public void enqueue(final int newPermits, final long nowNs, final long newLatestNs) {
             isShared = true;
+            permits = newPermits;
             latestNs = newLatestNs;
             append(this);
             admitWaiters(nowNs);
@@ -165,7 +167,7 @@ public final class SendWindow {
 
         /** Joins once more if it was passed over, and uses capacity that has been added. */
         public void rejoin(final long nowNs) {
-            enqueue(nowNs, latestNs);
+            enqueue(permits, nowNs, latestNs);
         }
 
         public boolean isAdmitted() {
@@ -174,11 +176,17 @@ public final class SendWindow {
             }
         }
 
+        /** After it {@link #isAdmitted}: its owner returns the permits itself. */
+        public void keepPermits() {
+            isShared = false;
+            state = OUTSIDE;
+        }
+
         public boolean isTooLate(final long nowNs) {
             return nowNs - latestNs > 0;
         }
 
-        /** Leaves the queue, or returns the permit. Does nothing if it has neither. */
+        /** Leaves the queue, or returns the permits. Does nothing if it has neither. */
         public void leave(final long nowNs) {
             if (isShared) {
                 isShared = false;
@@ -186,7 +194,7 @@ public final class SendWindow {
             }
             if (state == ADMITTED) {
                 state = OUTSIDE;
-                SendWindow.this.leave(1, nowNs);
+                SendWindow.this.leave(permits, nowNs);
             }
         }
     }

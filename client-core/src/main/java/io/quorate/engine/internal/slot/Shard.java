@@ -199,16 +199,23 @@ public final class Shard {
         }
     }
 
+    /** Adds an operation that continues the work of another, which gives it its first events. Returns its id. */
+    public long adopt(final Slot slot) {
+        final long id = slot.assignTo(index);
+        register(slot);
+        return id;
+    }
+
     public void onDecided(final Slot slot) {
         undecidedSlots[slot.index / Long.SIZE] &= ~(1L << slot.index);
         slot.tickNs |= COARSE_TICK_MASK_NS;
-        decided.setRelease(decided.getPlain() + 1);
+        decided.setRelease(decided.getPlain() + slot.weight);
         undecided.setRelease(undecided.getPlain() - 1);
     }
 
     /** Returns the slot of an operation that has ended to the pool. Another thread may have it at once. */
     public void onEnded(final Slot slot) {
-        endedCount++;
+        endedCount += slot.weight;
         runningSlots[slot.index / Long.SIZE] &= ~(1L << slot.index);
         reserves.release(slot);
     }
@@ -230,13 +237,17 @@ public final class Shard {
     }
 
     void start(final Slot slot) {
+        register(slot);
+        slot.onStart(
+                this, slot.isCancelledBeforeStart ? Decision.CANCELLED : isClosed ? Decision.CLOSED : Decision.NONE);
+    }
+
+    private void register(final Slot slot) {
         slot.isRunning = true;
         startsSinceSweep++;
         runningSlots[slot.index / Long.SIZE] |= 1L << slot.index;
         undecidedSlots[slot.index / Long.SIZE] |= 1L << slot.index;
         undecided.setRelease(undecided.getPlain() + 1);
-        slot.onStart(
-                this, slot.isCancelledBeforeStart ? Decision.CANCELLED : isClosed ? Decision.CLOSED : Decision.NONE);
     }
 
     /** The slot that has expected this reply; null if none has. */
@@ -261,8 +272,7 @@ public final class Shard {
     }
 
     /** The slot of a send's operation, if that is one of this shard's. */
-    @Nullable
-    Slot find(final long correlationId) {
+    public @Nullable Slot find(final long correlationId) {
         return Correlation.shard(correlationId) == index
                 ? slots.findOperation(Correlation.operationOf(correlationId))
                 : null;

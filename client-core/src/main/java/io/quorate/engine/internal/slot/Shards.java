@@ -13,6 +13,8 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.internal.FrameListener;
 import io.quorate.transport.internal.LentLoop;
+import io.quorate.transport.internal.ReplyRun;
+import io.quorate.transport.internal.frame.ReplyFrameReader;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -305,6 +307,11 @@ public final class Shards implements ReplyReceiver {
         }
     }
 
+    @Override
+    public ReplyRun newRun(final Node node) {
+        return new ChunkRun(node);
+    }
+
     private void queueReply(
             final ShardAccess own, final Slot slot, final long correlationId, final ReplicaReply reply) {
         try {
@@ -399,9 +406,16 @@ public final class Shards implements ReplyReceiver {
         post(Messages.TICK, operationId);
     }
 
-    /** Lets a decided operation wait for late replies. That may make the oldest one stop waiting. */
-    public void linger(final long operationId) {
-        post(Messages.DISOWN, lingering.enter(operationId));
+    /** Lets a decided operation wait for late replies. That may make the oldest ones stop waiting. */
+    public void linger(final Slot slot) {
+        long disowned = LingeringTable.NONE;
+        for (int place = 0; place < slot.weight; place++) {
+            final long evicted = lingering.enter(slot.id());
+            if (evicted != disowned) {
+                disowned = evicted;
+                post(Messages.DISOWN, evicted);
+            }
+        }
     }
 
     private void post(final int kind, final long operationId) {
@@ -525,5 +539,45 @@ public final class Shards implements ReplyReceiver {
             }
             hasOwnThread.set(false);
         } while (hasWork() && hasOwnThread.compareAndSet(false, true));
+    }
+
+    /** Keeps the shard of a chunk from one reply to the next. Single operations release it, since callers wait for it. */
+    private final class ChunkRun implements ReplyRun {
+
+        private final Node node;
+        private @Nullable ShardAccess entered;
+
+        ChunkRun(final Node node) {
+            this.node = node;
+        }
+
+        @Override
+        public boolean take(final long correlationId, final ReplyFrameReader reply) {
+            // Only a hint, since this thread may not own the slot.
+            final Slot found = slots.findOperation(Correlation.operationOf(correlationId));
+            final ShardAccess target =
+                    found == null || found.weight == 1 ? null : all[Correlation.shard(correlationId)];
+            if (target != entered) {
+                end();
+                entered = target != null && own() == null && target.tryEnter() ? target : null;
+            }
+            if (entered == null) {
+                return false;
+            }
+            final Slot slot = entered.shard.claimReply(node, correlationId);
+            if (slot != null) {
+                slot.onReply(correlationId, reply);
+            }
+            return true;
+        }
+
+        @Override
+        public void end() {
+            final ShardAccess left = entered;
+            if (left != null) {
+                entered = null;
+                left.leave();
+            }
+        }
     }
 }

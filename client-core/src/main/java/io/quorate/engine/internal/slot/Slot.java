@@ -30,6 +30,13 @@ public abstract class Slot {
     /** Whether a loop has taken it, and keeps it for its next operation. */
     boolean staysOnLoop;
 
+    /** The pool that has made it. */
+    @Nullable
+    SlotPool<?> pool;
+
+    /** How many operations it counts as in the client's limits: one for each key. */
+    protected int weight = 1;
+
     /** False while its start waits in a queue. */
     boolean isRunning;
 

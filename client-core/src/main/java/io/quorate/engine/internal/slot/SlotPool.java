@@ -29,7 +29,13 @@ public final class SlotPool<S extends Slot> {
     /** A plain array, since a slot reaches its shard through a queue. Others read only its id, which is safe at any time. */
     private final Slot[] slots;
 
-    private final AtomicInteger made = new AtomicInteger();
+    private final AtomicInteger made;
+
+    /** Of the slots that this pool makes. Threads that race can exceed it by one each. */
+    private final int limit;
+
+    private final AtomicInteger ownCount = new AtomicInteger();
+
     private final AtomicLong head = new AtomicLong();
 
     private @Nullable IntFunction<S> factory;
@@ -40,6 +46,15 @@ public final class SlotPool<S extends Slot> {
                     + Correlation.MAX_SLOTS + ": lower one of them");
         }
         this.slots = new Slot[capacity];
+        this.made = new AtomicInteger();
+        this.limit = capacity;
+    }
+
+    /** A pool for up to {@code limit} slots of another kind. They share the indices of {@code first}, which finds them too. */
+    public SlotPool(final SlotPool<?> first, final int limit) {
+        this.slots = first.slots;
+        this.made = first.made;
+        this.limit = limit;
     }
 
     /**
@@ -58,7 +73,7 @@ public final class SlotPool<S extends Slot> {
             if (index < 0) {
                 return make();
             }
-            final S slot = get(index);
+            final S slot = getOwn(index);
             final long next = nextTag(top) | (slot.nextFree & INDEX_MASK);
             if (head.compareAndSet(top, next)) {
                 return slot;
@@ -66,8 +81,13 @@ public final class SlotPool<S extends Slot> {
         }
     }
 
+    /** Returns a slot to the pool that has made it. */
     public void release(final Slot slot) {
         slot.free();
+        Objects.requireNonNull(slot.pool).push(slot);
+    }
+
+    private void push(final Slot slot) {
         while (true) {
             final long top = head.get();
             slot.nextFree = (int) (top & INDEX_MASK);
@@ -79,26 +99,31 @@ public final class SlotPool<S extends Slot> {
 
     /** The slot of an untrusted id; null unless it has that operation now. */
     @Nullable
-    S findOperation(final long operationId) {
-        final S slot = find(Correlation.slot(operationId));
+    Slot findOperation(final long operationId) {
+        final Slot slot = find(Correlation.slot(operationId));
         return slot != null && slot.id() == operationId && operationId != Slot.FREE ? slot : null;
     }
 
     /** The id that an operation has now, or {@link Slot#FREE} if it has ended. Leaving a stuck shard changes the id. */
     long presentId(final long operationId) {
-        final S slot = find(Correlation.slot(operationId));
+        final Slot slot = find(Correlation.slot(operationId));
         final long id = slot == null ? Slot.FREE : slot.id();
         return Correlation.isSameOperation(id, operationId) ? id : Slot.FREE;
     }
 
     /** The slot of an id that was handed out earlier. */
-    @SuppressWarnings("unchecked") // the factory makes them all
-    S get(final int index) {
+    Slot get(final int index) {
+        return slots[index];
+    }
+
+    /** A slot that this pool has handed out. */
+    @SuppressWarnings("unchecked") // the factory has made it
+    S getOwn(final int index) {
         return (S) slots[index];
     }
 
     /** The slot of an untrusted index; null if there is none. */
-    public @Nullable S find(final int index) {
+    public @Nullable Slot find(final int index) {
         return index < slots.length ? get(index) : null;
     }
 
@@ -111,9 +136,14 @@ public final class SlotPool<S extends Slot> {
         return made.get();
     }
 
+    /** How many of them this pool has made. */
+    public int ownCount() {
+        return ownCount.get();
+    }
+
     private @Nullable S make() {
         final int index = made.get();
-        if (index >= slots.length) {
+        if (index >= slots.length || ownCount.get() >= limit) {
             return null;
         }
         // Before the index is taken: it would be lost if there were no memory for the slot.
@@ -121,6 +151,8 @@ public final class SlotPool<S extends Slot> {
         if (!made.compareAndSet(index, index + 1)) {
             return acquire();
         }
+        ownCount.incrementAndGet();
+        slot.pool = this;
         VarHandle.releaseFence();
         slots[index] = slot;
         return slot;

@@ -20,6 +20,10 @@
  *   <li><b>Retired.</b> The last send has ended. In the same event the slot is cleared, and returns to the pool.
  * </ol>
  *
+ * <p>Up to 128 keys of a batch go through these states together, in a {@code ChunkSlot}. Its weight in the gate, the window
+ * and among the lingering operations is its number of keys. A key that needs a state machine moves to an ordinary slot of
+ * the same shard.
+ *
  * <h2>Threads</h2>
  *
  * <p>A shard has at most one <i>owner</i> at a time, and only the owner touches its operations. So their state needs no

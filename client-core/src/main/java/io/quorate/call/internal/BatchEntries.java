@@ -1,0 +1,33 @@
+package io.quorate.call.internal;
+
+import io.quorate.engine.OperationView;
+import io.quorate.error.QuorateException;
+
+/**
+ * The keys and values of a {@link Batch}, and the places of their results.
+ *
+ * <p><b>Threads.</b> Any, but one at a time for each index.
+ *
+ * @param <R> the result of the whole batch
+ */
+public interface BatchEntries<R> {
+
+    int size();
+
+    /** About the bytes of a key and its value, without encoding them. */
+    long length(int index);
+
+    /** Throws a {@link io.quorate.error.ValidationException} for text that has no UTF-8 form. */
+    byte[] key(int index);
+
+    /** Like {@link #key}; empty unless it is a put. */
+    byte[] value(int index);
+
+    /** The view is valid only during the call. */
+    void succeeded(int index, OperationView view);
+
+    void failed(int index, QuorateException error);
+
+    /** Called when every index has succeeded or failed. */
+    R result();
+}

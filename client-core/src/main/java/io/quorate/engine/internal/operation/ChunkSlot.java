@@ -1,0 +1,711 @@
+package io.quorate.engine.internal.operation;
+
+import io.quorate.engine.internal.Chunk;
+import io.quorate.engine.internal.node.Correlation;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.observe.ReplyTrace;
+import io.quorate.engine.internal.read.ReadPlanner;
+import io.quorate.engine.internal.slot.AdmissionGate;
+import io.quorate.engine.internal.slot.SendWindow;
+import io.quorate.engine.internal.slot.Shard;
+import io.quorate.engine.internal.slot.Shards;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Counter;
+import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.internal.Agreement;
+import io.quorate.quorum.internal.Decision;
+import io.quorate.quorum.internal.OperationLimits;
+import io.quorate.quorum.internal.OperationState;
+import io.quorate.quorum.internal.QuorumMachine;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs up to {@link Chunk#MAX_KEYS} keys of a batch as one operation, with one admission, deadline, ring and answer.
+ *
+ * <p>It sends each key once to every replica, and decides only {@link Agreement}. Anything else makes it
+ * {@linkplain HandOver hand the key over} to an ordinary slot, its <i>successor</i>:
+ *
+ * <ul>
+ *   <li>a reply that differs, has a large value, or is from a doubtful store; for read repair also after the decision;
+ *   <li>a failure, unless the others suffice, and the replica is known to be out or its connection is full;
+ *   <li>silence for far longer than other keys took, or until a hedge, an attempt timeout or the deadline is due;
+ *   <li>a cancellation, or the client's close;
+ *   <li>before any send: a key that moves to other members, or has too few healthy replicas.
+ * </ul>
+ *
+ * <p>The ends of the chunk's sends still arrive here, and are passed on. A send's id has the key's position in place
+ * of an attempt number. The chunk is decided when it has no undecided key, and retires when its last send has ended.
+ *
+ * <p><b>Threads.</b> As {@link OperationSlot}. <b>Allocation.</b> None in steady state.
+ */
+public final class ChunkSlot extends SendingSlot {
+
+    private static final long NO_SUCCESSOR = 0;
+
+    /** The first slots, used at normal load, may keep larger buffers than the many that only a burst needs. */
+    private static final int USUAL_SLOTS = 64;
+
+    /** Keys that have agreed hold their capacity until the chunk ends. So slower ones get only a few of their reply times. */
+    private static final int STRAGGLER_FACTOR = 3;
+
+    private static final long MIN_STRAGGLER_NS = 5_000_000;
+
+    private final int keptBytes;
+    private final boolean isTraced;
+    private final SendWindow window;
+    private final SendWindow.Ticket ticket;
+    private final OperationSetup setup;
+    private final HandOver handOver;
+    private final ReadPlanner reads;
+    private final OperationAccounting accounting;
+    private final Env env;
+
+    private final OperationState rules = new OperationState();
+    private final OutgoingRequest request = new OutgoingRequest(rules);
+    private final ChunkKeys keys = new ChunkKeys();
+    private final ChunkSends sends = new ChunkSends();
+    private final Agreement agreement = new Agreement(rules);
+    private final ChunkAnswer answer;
+
+    /** For each key, the id of its successor. */
+    private long[] successors = {};
+
+    /** For each key, if {@link #isTraced}. */
+    private ReplyTrace[] traces = {};
+
+    private boolean isQueued;
+    private boolean isDecided;
+    private boolean hasStragglerLimit;
+    private boolean hasDropped;
+    private boolean isDisowned;
+    private int permits;
+    private long latestBeginNs;
+
+    /** When keys without agreement are handed over. */
+    private long handOverAtNs;
+
+    /** {@code number} counts the slots of chunks, from 0. */
+    public ChunkSlot(
+            final int index,
+            final int number,
+            final SendWindow window,
+            final AdmissionGate gate,
+            final Shards shards,
+            final OperationSetup setup,
+            final HandOver handOver,
+            final ReadPlanner reads,
+            final OperationAccounting accounting,
+            final Env env,
+            final ClientMetrics metrics,
+            final GuardedListener listener) {
+        super(index, shards, metrics, listener);
+        this.keptBytes = (number < USUAL_SLOTS ? Chunk.MAX_KEYS : 1) * Chunk.MAX_ENTRY_BYTES;
+        this.isTraced = listener.hearsReplies();
+        this.window = window;
+        this.ticket = newTicket(window);
+        this.setup = setup;
+        this.handOver = handOver;
+        this.reads = reads;
+        this.accounting = accounting;
+        this.env = env;
+        this.answer = new ChunkAnswer(keys, agreement, gate, accounting, listener);
+    }
+
+    // ---- start
+
+    /** Fill them before {@link #start}. */
+    ChunkKeys keys() {
+        return keys;
+    }
+
+    /** Hands the chunk to its shard, and returns its id. If this throws, it has not started. */
+    long start(final Chunk chunk) {
+        weight = keys.count();
+        if (successors.length < weight) {
+            successors = new long[weight];
+        }
+        Arrays.fill(successors, NO_SUCCESSOR);
+        sends.reset(weight, keys.ring().nodeCount());
+        agreement.reset(weight, keys.areGets());
+        isQueued = false;
+        isDecided = false;
+        hasStragglerLimit = false;
+        hasDropped = false;
+        isDisowned = false;
+        handOverAtNs = keys.calledNs();
+        if (isTraced) {
+            beginTraces(chunk.kind());
+        }
+        answer.open(chunk);
+        return shards.start(this, keys.hash(0), keys.calledNs());
+    }
+
+    private void beginTraces(final OperationKind kind) {
+        if (traces.length < weight) {
+            traces = Stream.generate(() -> new ReplyTrace(listener))
+                    .limit(weight)
+                    .toArray(ReplyTrace[]::new);
+        }
+        for (int key = 0; key < weight; key++) {
+            traces[key].begin(kind);
+        }
+    }
+
+    @Override
+    protected void onStart(final Shard owner, final int verdict) {
+        shard = owner;
+        try {
+            final long timeoutNs = keys.deadlineNs() - keys.calledNs();
+            if (isStartedByOwner()) {
+                answer.extendTo(extended(keys.deadlineNs(), elapsedNs()));
+            }
+            latestBeginNs = OperationLimits.latestBeginNs(keys.deadlineNs() - timeoutNs, keys.deadlineNs());
+            if (verdict != Decision.NONE || shard.nowNs() - latestBeginNs > 0) {
+                handOverAll(verdict);
+            } else if (window.tryEnter(weight)) {
+                sendAll();
+            } else {
+                isQueued = true;
+                awaitWindow();
+            }
+        } catch (final Throwable fault) {
+            lookAgainAfter(fault);
+        }
+        afterEvent();
+    }
+
+    private void awaitWindow() {
+        final long nowNs = shard.nowNs();
+        if (nowNs - latestBeginNs <= 0 && ticket.isAdmitted()) {
+            isQueued = false;
+            ticket.keepPermits();
+            sendAll();
+        } else if (nowNs - latestBeginNs > 0 || keys.topology().mayLackQuorum(setup.largestQuorum())) {
+            // A single key may bypass a window that is full of keys without a quorum.
+            handOverAll(Decision.NONE);
+        } else {
+            shard.wakeAt(this, nowNs + Math.min(setup.attemptTimeoutNs(), latestBeginNs + 1 - nowNs));
+            ticket.enqueue(weight, nowNs, latestBeginNs);
+        }
+    }
+
+    private void sendAll() {
+        permits = weight;
+        if (!answer.tryAllowSends()) {
+            handOverAll(Decision.CANCELLED);
+            return;
+        }
+        final long nowNs = keys.calledNs() + elapsedNs();
+        keys.prepare(setup, rules, request, keys.ring().replicaCount());
+        sends.begin(keys.topology(), nowNs);
+        final boolean areAllHealthy = keys.topology().areAllHealthy();
+        for (int key = 0; key < weight; key++) {
+            if (keys.ring().formerReplicas(keys.ringSlot(key)) == 0 && (areAllHealthy || hasHealthyQuorum(key))) {
+                send(key, nowNs);
+            } else {
+                permits--;
+                window.leave(1, nowNs);
+                handOver(key, Decision.NONE);
+            }
+        }
+        final long attemptNs = Math.min(setup.attemptTimeoutNs(), keys.deadlineNs() - nowNs);
+        handOverAtNs = nowNs + (keys.hasPlans() ? Math.min(attemptNs / 2, reads.hedgeDueNs(nowNs) - nowNs) : attemptNs);
+        shard.wakeAt(this, handOverAtNs);
+    }
+
+    private boolean hasHealthyQuorum(final int key) {
+        int healthy = 0;
+        for (int replica = 0; replica < keys.ring().replicaCount(); replica++) {
+            healthy |= keys.node(key, replica).isUnhealthy() ? 0 : 1 << replica;
+        }
+        return agreement.isPossibleAmong(healthy);
+    }
+
+    private void send(final int key, final long nowNs) {
+        final int replicaCount = keys.ring().replicaCount();
+        keys.copyTo(key, request, rules);
+        setup.identify(request, keys.ring().epoch());
+        if (isTraced) {
+            request.requestId(traces[key].requestIdOr(request.requestId()));
+        }
+        sends.beginKey(key, replicaCount, request.requestId());
+        for (int replica = 0; replica < replicaCount; replica++) {
+            final int nodeIndex = keys.nodeIndex(key, replica);
+            request.kind(keys.requestKind(key, replica));
+            transmit(
+                    idOf(key, replica),
+                    keys.topology().node(nodeIndex),
+                    sends.rosters()[nodeIndex],
+                    request,
+                    nowNs,
+                    keys.deadlineNs());
+        }
+    }
+
+    private long idOf(final int key, final int replica) {
+        return Correlation.of(generation(), index, replica, key);
+    }
+
+    private static int keyOf(final long correlationId) {
+        return Correlation.attempt(correlationId);
+    }
+
+    /** The shard's cached time may be older than the call. */
+    private long elapsedNs() {
+        return Math.max(0, shard.nowNs() - keys.calledNs());
+    }
+
+    // ---- the ends of sends
+
+    @Override
+    protected boolean claim(final long correlationId) {
+        return sends.claim(keyOf(correlationId), Correlation.replica(correlationId));
+    }
+
+    @Override
+    protected void noteNotApplied(final long correlationId) {
+        final int key = keyOf(correlationId);
+        final int replica = Correlation.replica(correlationId);
+        sends.noteNotApplied(key, replica);
+        final OperationSlot successor = awaiting(key, replica);
+        if (successor != null) {
+            successor.noteNotApplied(Correlation.firstSend(successors[key], replica));
+        }
+    }
+
+    @Override
+    protected void noteLost(final long correlationId) {
+        sends.noteLost(keyOf(correlationId), Correlation.replica(correlationId));
+        shard.wakeAt(this, shard.nowNs());
+    }
+
+    @Override
+    protected boolean onCheckedReply(final long correlationId, final Node node, final ReplicaReply reply) {
+        if (!claim(correlationId)) {
+            return false;
+        }
+        takeReply(keyOf(correlationId), Correlation.replica(correlationId), true, reply);
+        return true;
+    }
+
+    @Override
+    protected void onReply(final long correlationId, final ReplicaReply reply) {
+        takeReply(keyOf(correlationId), Correlation.replica(correlationId), false, reply);
+    }
+
+    private void takeReply(final int key, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
+        if (successors[key] != NO_SUCCESSOR || !tryCount(key, replica, isStoreChecked, reply)) {
+            final OperationSlot successor = claimAtSuccessor(key, replica);
+            if (successor != null) {
+                successor.onReply(Correlation.firstSend(successors[key], replica), reply);
+            }
+        }
+        sends.end(key, replica);
+        afterEvent();
+    }
+
+    /** Returns false if the reply needs the key's machine. */
+    private boolean tryCount(final int key, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
+        final int nodeIndex = keys.nodeIndex(key, replica);
+        final Node node = keys.topology().node(nodeIndex);
+        final boolean isLate = !answer.isUndecided(key);
+        boolean isCounted = false;
+        try {
+            final long high = reply.incarnationHigh();
+            final long low = reply.incarnationLow();
+            isCounted = (isStoreChecked || node.isItsStore(high, low))
+                    && sends.admitsStore(nodeIndex, high, low)
+                    && ((isLate && !keys.areGets())
+                            || agreement.add(key, replica, keys.asksVersion(key, replica), reply));
+            final boolean decides = isCounted && !isLate && agreement.tryDecide(key);
+            if (decides) {
+                answer.agreed(key, elapsedNs());
+            }
+            if (isCounted) {
+                record(key, replica, node, isLate, reply);
+            }
+            if (decides) {
+                recordDecision(key);
+            }
+        } catch (final Throwable fault) {
+            listener.onFault(EVENT, fault);
+        }
+        return isCounted;
+    }
+
+    private void recordDecision(final int key) {
+        limitStragglers();
+        traceDecision(key, Decision.OK);
+        if (keys.areGets()) {
+            reads.found(keys.hash(key), agreement.exists(key), agreement.valueLength(key));
+        }
+        if (keys.isPlanned(key)) {
+            reads.succeeded(keys.hash(key), shard.nowNs() - sends.sentNs());
+        }
+    }
+
+    private void limitStragglers() {
+        if (hasStragglerLimit) {
+            return;
+        }
+        hasStragglerLimit = true;
+        final long nowNs = shard.nowNs();
+        final long waitNs = Math.max(MIN_STRAGGLER_NS, STRAGGLER_FACTOR * (nowNs - sends.sentNs()));
+        handOverAtNs = nowNs + Math.min(waitNs, handOverAtNs - nowNs);
+        // The rest of the frame usually decides all keys. Only otherwise does this tick set the timer.
+        shards.tick(id());
+    }
+
+    private void record(
+            final int key, final int replica, final Node node, final boolean isLate, final ReplicaReply reply) {
+        final long replyNs = Math.max(0, shard.nowNs() - sends.sentNs());
+        if (!shard.traffic().isRepeat(node, replyNs)) {
+            shard.traffic().replied(node, replyNs);
+            accounting.heard(node, shard.nowNs(), replyNs, reply.ringEpoch());
+            if (keys.isPlanned(key)) {
+                reads.replied(node, !keys.asksVersion(key, replica), replyNs);
+            }
+        }
+        accounting.observe(node, reply.timestamp());
+        if (isLate) {
+            noteLateReply(node, replyNs);
+        }
+        if (isTraced) {
+            traces[key].replied(node.name(), keys.requestKind(key, replica), replyNs, elapsedNs());
+        }
+    }
+
+    private void traceDecision(final int key, final int decision) {
+        if (isTraced) {
+            traces[key].decided(decision, Objects.requireNonNull(answer.resultOf(key)));
+        }
+    }
+
+    @Override
+    protected void onFailure(final long correlationId, final int fate, final int code, final @Nullable String detail) {
+        takeFailure(keyOf(correlationId), Correlation.replica(correlationId), fate, code, detail);
+        afterEvent();
+    }
+
+    private void takeFailure(
+            final int key, final int replica, final int fate, final int code, final @Nullable String detail) {
+        final int end = QuorumMachine.fateOf(fate, code);
+        if (successors[key] == NO_SUCCESSOR
+                && (!answer.isUndecided(key) || canDoWithout(key, replica, end, code, detail))) {
+            try {
+                final Node node = keys.node(key, replica);
+                node.failedInEpoch(keys.ring().epoch(), code);
+                if (!isDecided && !isOut(node, code)) {
+                    limitStragglers();
+                }
+                accounting.failed(node, keys.operation(), sends.sentNs(), shard.nowNs(), end, code, detail);
+                if (isTraced) {
+                    traces[key].failed(
+                            node.name(), keys.requestKind(key, replica), shard.nowNs() - sends.sentNs(), code);
+                }
+            } catch (final Throwable fault) {
+                listener.onFault(EVENT, fault);
+            }
+        } else {
+            final OperationSlot successor = claimAtSuccessor(key, replica);
+            if (successor != null) {
+                successor.onFailure(Correlation.firstSend(successors[key], replica), fate, code, detail);
+            }
+        }
+        sends.end(key, replica);
+    }
+
+    /** A machine does not retry such a replica while the others suffice. */
+    private static boolean isOut(final Node node, final int code) {
+        return code == ReplicaListener.CODE_NO_VOTE || node.isUnhealthy();
+    }
+
+    /** Whether the key's machine would only wait after this failure: for the others, or for a connection to drain. */
+    private boolean canDoWithout(
+            final int key, final int replica, final int fate, final int code, final @Nullable String detail) {
+        final boolean waits = fate == QuorumMachine.NOT_YET || isOut(keys.node(key, replica), code);
+        final int others = (agreement.voters(key) | sends.open(key)) & ~(1 << replica);
+        return waits
+                && fate != ReplicaListener.STALE_EPOCH
+                && keys.valueReplica(key) != replica
+                && agreement.isPossibleAmong(others)
+                && sends.admitsFailure(keys.nodeIndex(key, replica), fate, code, detail);
+    }
+
+    // ---- hand-over
+
+    /** Hands the key over if it is not yet. Returns its successor, unless that has stopped waiting for this send. */
+    private @Nullable OperationSlot claimAtSuccessor(final int key, final int replica) {
+        if (successors[key] == NO_SUCCESSOR) {
+            handOver(key, Decision.NONE);
+        }
+        final OperationSlot successor = successorOf(key);
+        if (successor != null && successor.claim(Correlation.firstSend(successors[key], replica))) {
+            return successor;
+        }
+        metrics.increment(Counter.STRAY_REPLIES);
+        return null;
+    }
+
+    private @Nullable OperationSlot successorOf(final int key) {
+        return successors[key] == NO_SUCCESSOR ? null : (OperationSlot) shard.find(successors[key]);
+    }
+
+    /** The key's successor, if that waits for the chunk's send to a replica. */
+    private @Nullable OperationSlot awaiting(final int key, final int replica) {
+        final OperationSlot successor = successorOf(key);
+        return successor != null && successor.expects(Correlation.firstSend(successors[key], replica))
+                ? successor
+                : null;
+    }
+
+    private void handOverAll(final int verdict) {
+        if (isQueued) {
+            isQueued = false;
+            ticket.leave(shard.nowNs());
+        }
+        for (int key = 0; key < weight; key++) {
+            if (answer.isUndecided(key)) {
+                handOver(key, verdict);
+            }
+        }
+    }
+
+    /** Never throws. A {@code verdict} ends the successor at once. */
+    private void handOver(final int key, final int verdict) {
+        try {
+            if (answer.isAgreed(key)) {
+                final OperationSlot slot = handOver.prepare(keys, sends, key, null);
+                adopt(key, slot);
+                HandOver.replay(slot, shard, keys, sends, agreement, key);
+            } else if (answer.isUndecided(key)) {
+                handOverUndecided(key, verdict);
+            }
+        } catch (final Throwable fault) {
+            listener.onFault(EVENT, fault);
+        }
+        if (answer.isUndecided(key)) {
+            hasDropped = true;
+            answer.drop(key);
+        }
+    }
+
+    private void handOverUndecided(final int key, final int verdict) {
+        final Chunk.Successor caller = answer.newSuccessor(key);
+        if (caller == null) {
+            return;
+        }
+        final OperationSlot slot = handOver.prepare(keys, sends, key, caller);
+        if (!answer.tryHandOver(key)) {
+            slot.giveUp();
+            return;
+        }
+        adopt(key, slot);
+        try {
+            caller.onStarted(successors[key]);
+        } catch (final Throwable fault) {
+            listener.onFault(EVENT, fault);
+        }
+        if (HandOver.isSent(sends, key)) {
+            permits--;
+            HandOver.replay(slot, shard, keys, sends, agreement, key);
+            if (verdict != Decision.NONE) {
+                slot.onAbandon(verdict);
+            }
+        } else {
+            slot.onStart(shard, verdict);
+        }
+    }
+
+    private void adopt(final int key, final OperationSlot slot) {
+        successors[key] = shard.adopt(slot);
+        if (isTraced) {
+            slot.continueTrace(traces[key]);
+        }
+    }
+
+    // ---- other events
+
+    @Override
+    protected void onTick() {
+        try {
+            if (isQueued) {
+                awaitWindow();
+            } else {
+                checkSends();
+            }
+        } catch (final Throwable fault) {
+            lookAgainAfter(fault);
+        }
+        afterEvent();
+    }
+
+    private void checkSends() {
+        final long nowNs = shard.nowNs();
+        final long sinceSentNs = nowNs - sends.sentNs();
+        final boolean isDue = isDecided || nowNs - handOverAtNs >= 0;
+        for (int key = 0; key < weight; key++) {
+            for (int rest = sends.open(key); rest != 0; rest &= rest - 1) {
+                checkSend(key, Integer.numberOfTrailingZeros(rest), sinceSentNs >= setup.attemptTimeoutNs());
+            }
+            if (isDisowned) {
+                disown(key);
+            } else if (isDue && answer.isUndecided(key)) {
+                handOver(key, Decision.NONE);
+                final OperationSlot successor = successorOf(key);
+                if (successor != null) {
+                    successor.onTick();
+                }
+            }
+        }
+        if (!sends.isAnyOpen()) {
+            return;
+        }
+        final long nextAttemptNs =
+                nowNs + setup.attemptTimeoutNs() - Math.floorMod(sinceSentNs, setup.attemptTimeoutNs());
+        shard.wakeAt(this, isDue ? (isDisowned ? nowNs + 1 : nextAttemptNs) | Shard.COARSE_TICK_MASK_NS : handOverAtNs);
+    }
+
+    private void checkSend(final int key, final int replica, final boolean isOld) {
+        if (sends.takeLost(key, replica)) {
+            takeFailure(key, replica, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_UNKNOWN, Shards.NOT_TAKEN);
+        } else if (isOld && !isNeeded(key, replica) && keys.node(key, replica).isSilent(shard.nowNs())) {
+            // A client's close waits for the last send to end.
+            fail(idOf(key, replica), ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, SILENT);
+        }
+    }
+
+    /** Whether the end of a send can still decide its key. */
+    private boolean isNeeded(final int key, final int replica) {
+        final OperationSlot successor = awaiting(key, replica);
+        return successor == null ? answer.isUndecided(key) : successor.state().decision() == Decision.NONE;
+    }
+
+    /** A key learns of a new ring by a refusal, like a single operation. */
+    @Override
+    protected void onRingChanged() {}
+
+    @Override
+    protected void onAbandon(final int decision) {
+        try {
+            for (int key = 0; key < weight; key++) {
+                final OperationSlot successor = successorOf(key);
+                if (successor != null) {
+                    successor.onAbandon(decision);
+                }
+            }
+            handOverAll(decision);
+        } catch (final Throwable fault) {
+            lookAgainAfter(fault);
+        }
+        afterEvent();
+    }
+
+    @Override
+    protected void onDisown() {
+        isDisowned = true;
+        onTick();
+    }
+
+    /** A successor has a lingering place of its own, and keeps its sends. Further ticks see when it lets them go. */
+    private void disown(final int key) {
+        final int open = sends.open(key);
+        for (int rest = open; rest != 0; rest &= rest - 1) {
+            final int replica = Integer.numberOfTrailingZeros(rest);
+            if (awaiting(key, replica) == null && sends.claim(key, replica)) {
+                sends.end(key, replica);
+                noteDisowned(keys.node(key, replica), sends.sentNs(), shard.nowNs());
+            }
+        }
+        if (sends.open(key) != open && successors[key] == NO_SUCCESSOR) {
+            metrics.increment(Counter.DISOWNED);
+            if (isTraced) {
+                traces[key].disowned();
+            }
+        }
+    }
+
+    @Override
+    protected void answerFromOutside(
+            final long operationId,
+            final int decision,
+            final String cause,
+            final Executor executor,
+            final Executor standIn) {
+        answer.giveFromOutside(() -> id() == operationId, decision, cause, env.nowNs(), executor, standIn);
+    }
+
+    // ---- decision and end
+
+    private void lookAgainAfter(final Throwable fault) {
+        listener.onFault(EVENT, fault);
+        shard.wakeAt(this, shard.nowNs() + LOOK_AGAIN_NS);
+    }
+
+    /** The last step of every event. After it, the slot may belong to another thread. */
+    private void afterEvent() {
+        if (!isDecided && answer.isComplete()) {
+            decide();
+        }
+        if (isDecided && !sends.isAnyOpen()) {
+            retire();
+        }
+    }
+
+    private void leaveWindow() {
+        final int held = permits;
+        permits = 0;
+        if (held > 0) {
+            window.leave(held, shard.nowNs());
+        }
+    }
+
+    private void retire() {
+        try {
+            leaveWindow();
+            for (int key = 0; isTraced && key < weight; key++) {
+                if (successors[key] == NO_SUCCESSOR) {
+                    // A dropped key has had no decision yet.
+                    traceDecision(key, Decision.CANCELLED);
+                    traces[key].ended();
+                }
+            }
+        } catch (final Throwable fault) {
+            listener.onFault(EVENT, fault);
+        }
+        clear();
+        shard.onEnded(this);
+    }
+
+    private void decide() {
+        isDecided = true;
+        shard.onDecided(this);
+        try {
+            // Otherwise cancelling a burst in order would admit and send the rest of it.
+            if (!hasDropped) {
+                leaveWindow();
+            }
+            if (sends.isAnyOpen()) {
+                takeLingeringPlace();
+            }
+        } catch (final Throwable fault) {
+            listener.onFault(EVENT, fault);
+        }
+        answer.give(shard.nowNs());
+    }
+
+    /** Clears everything, but keeps buffers of normal size. */
+    void clear() {
+        answer.take();
+        keys.release(keptBytes);
+        agreement.release(keptBytes);
+    }
+}
