@@ -10,6 +10,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.SafeListener;
 import io.quorate.transport.grpc.GrpcWire;
 import io.quorate.transport.grpc.internal.wire.Failure;
+import io.quorate.transport.internal.ReplyRun;
 import io.quorate.transport.internal.SilenceWatch;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
@@ -43,6 +44,7 @@ public final class GrpcConnection implements ReplicaConnection {
     private final ClientRuntime runtime;
     private final NodeDescriptor node;
     private final ReplicaListener listener;
+    private final ReplyRun.@Nullable Source runs;
     private final CallTable calls;
     private final DeadlineSweep sweep;
     private final AtomicInteger callbacksDue = new AtomicInteger();
@@ -72,6 +74,7 @@ public final class GrpcConnection implements ReplicaConnection {
         this.runtime = runtime;
         this.node = node;
         this.listener = new SafeListener(listener);
+        this.runs = listener instanceof ReplyRun.Source source ? source : null;
         this.calls = new CallTable(
                 runtime.options().maxInFlightPerNode(), runtime.backlog().newShare(), () -> heardNs);
         this.heardNs = nowNs();
@@ -213,6 +216,12 @@ public final class GrpcConnection implements ReplicaConnection {
         } finally {
             leaveCallback(entered);
         }
+    }
+
+    /** For the reader of a stream; null if the listener offers none. */
+    @Nullable
+    ReplyRun newRun() {
+        return runs == null ? null : runs.newRun();
     }
 
     /** Starts a callback with several replies. End it with {@link #leaveCallback}, and pass the result. */

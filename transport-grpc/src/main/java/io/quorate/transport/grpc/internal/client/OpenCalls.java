@@ -1,10 +1,12 @@
 package io.quorate.transport.grpc.internal.client;
 
 import io.quorate.transport.ReplicaListener;
-import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.wire.Failure;
+import io.quorate.transport.internal.ReplyRun;
+import io.quorate.transport.internal.frame.ReplyFrameReader;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the calls of a stream, each exactly once, and keeps the number of requests at the node within the node's limit. Further requests wait on
@@ -167,9 +169,11 @@ final class OpenCalls {
     }
 
     /** Delivers an answer, as part of its frame's callback. */
-    void reply(final long correlationId, final ReplicaReply reply) {
+    void reply(final long correlationId, final ReplyFrameReader reply, final @Nullable ReplyRun run) {
         connection.calls().release();
-        connection.tellReplyInside(correlationId, reply);
+        if (run == null || !run.take(correlationId, reply)) {
+            connection.tellReplyInside(correlationId, reply);
+        }
     }
 
     /** Reserves the bytes of a request's value. If the limit is reached, releases the place and returns false. */

@@ -8,11 +8,13 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.wire.Failure;
 import io.quorate.transport.grpc.internal.wire.FrameSizes;
 import io.quorate.transport.grpc.internal.wire.FrameStream;
+import io.quorate.transport.internal.ReplyRun;
 import io.quorate.transport.internal.frame.FrameFormatException;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,7 @@ final class StreamReader {
     private final OpenCalls openCalls;
     private final LargeReads largeReads;
     private final Traffic traffic;
+    private final @Nullable ReplyRun run;
     private final ReplyFrameReader reader = new ReplyFrameReader();
     private ByteBuffer received = ByteBuffer.allocate(FrameSizes.INITIAL_BYTES);
 
@@ -50,6 +53,7 @@ final class StreamReader {
         this.openCalls = openCalls;
         this.largeReads = largeReads;
         this.traffic = traffic;
+        this.run = connection.newRun();
     }
 
     /** Delivers all answers of a frame. */
@@ -76,7 +80,13 @@ final class StreamReader {
                 onEntry();
             }
         } finally {
-            connection.leaveCallback(entered);
+            try {
+                if (run != null) {
+                    run.end();
+                }
+            } finally {
+                connection.leaveCallback(entered);
+            }
         }
         return count;
     }
@@ -117,7 +127,7 @@ final class StreamReader {
             openCalls.fail(correlationId, mismatch(kind));
             return;
         }
-        openCalls.reply(correlationId, reader);
+        openCalls.reply(correlationId, reader, run);
     }
 
     /** The failure for an answer that does not match its request. Never throws, because the callback is due. */
