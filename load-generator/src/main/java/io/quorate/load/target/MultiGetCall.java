@@ -1,77 +1,60 @@
 package io.quorate.load.target;
 
+import io.quorate.AsyncQuorateClient;
 import io.quorate.CallOptions;
-import io.quorate.CallbackQuorateClient;
-import io.quorate.OperationCallback;
-import io.quorate.engine.OperationView;
+import io.quorate.GetResult;
+import io.quorate.KeyResult;
 import io.quorate.error.QuorateException;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
-import java.util.ArrayList;
+import io.quorate.version.Version;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads several keys of a Quorate cluster as its client's {@code getAll} does: a get for each, all at once.
- *
- * <p><b>Threads.</b> Those of a {@link Target.Call}. <b>Allocation.</b> Only for more keys than ever before.
- */
-final class MultiGetCall {
+/** A read of several keys, by the batch that an application would use. It fails if one of its keys does. */
+final class MultiGetCall implements BiConsumer<@Nullable List<KeyResult<GetResult>>, @Nullable Throwable> {
 
-    private final CallbackQuorateClient client;
+    private final AsyncQuorateClient client;
     private final CallOptions options;
     private final Target.Completion completion;
-    private final List<Part> parts = new ArrayList<>();
-    private int open;
-    private @Nullable QuorateException firstError;
 
-    MultiGetCall(final CallbackQuorateClient client, final CallOptions options, final Target.Completion completion) {
+    MultiGetCall(final AsyncQuorateClient client, final CallOptions options, final Target.Completion completion) {
         this.client = client;
         this.options = options;
         this.completion = completion;
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // the completion gets every end
     void begin(final byte[][] keys, final int count) {
-        while (parts.size() < count) {
-            parts.add(new Part(parts.size()));
-        }
-        synchronized (this) {
-            open = count;
-            firstError = null;
-        }
-        for (int i = 0; i < count; i++) {
-            client.get(keys[i], 0, keys[i].length, options, parts.get(i));
-        }
+        client.getAllBytes(Arrays.asList(keys).subList(0, count), options).whenComplete(this);
     }
 
-    private void decided(final int position, final OperationView view) {
-        final QuorateException error;
-        synchronized (this) {
-            if (view.error() == null && view.exists()) {
-                completion.onVersion(view.timestamp(), view.writerId(), false);
-                completion.onValueAt(position, view.bytes(), view.valueOffset(), view.valueLength());
-            } else if (firstError == null) {
-                firstError = view.error();
+    @Override
+    public void accept(final @Nullable List<KeyResult<GetResult>> results, final @Nullable Throwable fault) {
+        if (results == null) {
+            completion.onDone(Outcome.FAULT, String.valueOf(fault));
+            return;
+        }
+        QuorateException error = null;
+        for (int position = 0; position < results.size(); position++) {
+            final GetResult found = results.get(position).result();
+            if (found != null && found.found()) {
+                report(position, found);
+            } else if (error == null) {
+                error = results.get(position).error();
             }
-            if (--open > 0) {
-                return;
-            }
-            error = firstError;
         }
         completion.onDone(error == null ? Outcome.OK : Outcomes.of(error), error == null ? null : error.getMessage());
     }
 
-    private final class Part implements OperationCallback {
-
-        private final int position;
-
-        Part(final int position) {
-            this.position = position;
-        }
-
-        @Override
-        public void onDecided(final OperationView view) {
-            decided(position, view);
-        }
+    private void report(final int position, final GetResult found) {
+        final Version version = Objects.requireNonNull(found.version());
+        final byte[] value = Objects.requireNonNull(found.value());
+        completion.onVersion(version.timestamp(), version.writerId(), false);
+        completion.onValueAt(position, ByteBuffer.wrap(value), 0, value.length);
     }
 }

@@ -172,8 +172,7 @@ public final class QuorateTarget implements Target, ReplicaView {
 
     @Override
     public Call newCall(final Completion completion) {
-        return new QuorateCall(
-                client().callbacks(), new AtomicCounterCall(client().atomic().async(), completion), completion);
+        return new QuorateCall(client(), new AtomicCounterCall(client().atomic().async(), completion), completion);
     }
 
     @Override
@@ -232,11 +231,11 @@ public final class QuorateTarget implements Target, ReplicaView {
         private final MultiGetCall multiGet;
         private boolean isGet;
 
-        QuorateCall(final CallbackQuorateClient client, final AtomicCounterCall counter, final Completion completion) {
+        QuorateCall(final QuorateClient client, final AtomicCounterCall counter, final Completion completion) {
             this.counter = counter;
-            this.client = client;
+            this.client = client.callbacks();
             this.completion = completion;
-            this.multiGet = new MultiGetCall(client, OPTIONS, completion);
+            this.multiGet = new MultiGetCall(client.async(), OPTIONS, completion);
         }
 
         @Override

@@ -2,6 +2,8 @@ package io.quorate.load.cli.data;
 
 import io.quorate.AsyncAtomicKeys;
 import io.quorate.CallOptions;
+import io.quorate.GetResult;
+import io.quorate.PutResult;
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.option.Numbers;
 import java.nio.ByteBuffer;
@@ -39,6 +41,8 @@ final class Importer {
     private final QuorateClient client;
     private final CallOptions options;
     private final boolean overwrites;
+    private final Batcher<byte[], GetResult> gets;
+    private final Batcher<Item, PutResult> puts;
     private final Pipeline writes = new Pipeline(IN_FLIGHT);
     private final Set<ByteBuffer> keysInFlight = new HashSet<>();
     private final Map<Effect, Long> counts = new EnumMap<>(Effect.class);
@@ -54,6 +58,12 @@ final class Importer {
                 .withWantPrevious(false)
                 .withTimeout(Collections.max(List.of(timeout, SHORTEST_TIMEOUT)));
         this.overwrites = overwrites;
+        this.gets = new Batcher<>(keys -> client.async().getAllBytes(keys, CallOptions.DEFAULT));
+        this.puts = new Batcher<>(items -> client.async()
+                .putAllBytes(
+                        items.stream().map(Item::key).toList(),
+                        items.stream().map(Item::value).toList(),
+                        options));
     }
 
     void add(final Item item, final long line) {
@@ -79,17 +89,14 @@ final class Importer {
     private CompletableFuture<Effect> writePlain(final Item item) {
         return overwrites
                 ? put(item)
-                : client.async()
-                        .get(item.key())
+                : gets.call(item.key())
                         .thenCompose(found -> found.found()
                                 ? CompletableFuture.completedFuture(compare(item, found.value()))
                                 : put(item));
     }
 
     private CompletableFuture<Effect> put(final Item item) {
-        return client.async()
-                .put(item.key(), item.value(), options)
-                .thenApply(put -> put.superseded() ? Effect.DIFFERENT : Effect.WRITTEN);
+        return puts.call(item).thenApply(put -> put.superseded() ? Effect.DIFFERENT : Effect.WRITTEN);
     }
 
     private CompletableFuture<Effect> writeAtomic(final Item item) {

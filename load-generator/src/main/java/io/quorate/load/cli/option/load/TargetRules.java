@@ -156,7 +156,6 @@ public final class TargetRules {
         final KeyValuePolicy policy = client.reach().policy();
         final long operationBytes = (long) policy.maxKeyBytes() + policy.maxValueBytes();
         return builder.maxInFlight(maxInFlight)
-                .batchConcurrency(1)
                 .maxInFlightBytes(Math.max(MIN_BYTES_IN_FLIGHT, 2 * operationBytes * maxInFlight));
     }
 
