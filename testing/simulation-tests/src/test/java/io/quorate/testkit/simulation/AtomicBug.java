@@ -1,5 +1,8 @@
 package io.quorate.testkit.simulation;
 
+import static io.quorate.testkit.simulation.PlantedSource.in;
+
+import io.quorate.testkit.simulation.PlantedSource.Edit;
 import java.util.List;
 
 /**
@@ -259,9 +262,6 @@ enum AtomicBug {
                     "help(open, chosen, out);",
                     "out.succeed(open, new Verdict(false, null, null, state, null));"));
 
-    /** Replaces a piece that stands once in a class. */
-    record Edit(String className, String piece, String replacement) {}
-
     final List<Edit> edits;
     final long firstSeed;
 
@@ -280,10 +280,6 @@ enum AtomicBug {
         this.firstSeed = firstSeed;
         this.script = script;
         this.edits = List.of(edits);
-    }
-
-    private static Edit in(final String className, final String piece, final String replacement) {
-        return new Edit(className, piece, replacement);
     }
 
     private static Edit answersAtOnce(final String condition) {

@@ -31,6 +31,12 @@ final class FreshSeedsTest {
     }
 
     @Test
+    void shouldKeepEveryGuaranteeWhenCallsAreBatches() {
+        assertNoViolation(seed ->
+                Simulation.runWithBatches(BatchSimulationTest.optionsOf(seed)).violations());
+    }
+
+    @Test
     void shouldBringNothingBackWhenTombstonesEnd() {
         assertNoViolation(seed -> Simulation.run(SimulationOptions.builder(seed)
                         .consistency(Consistency.LINEARIZABLE)

@@ -1,5 +1,8 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.Faults;
+import io.quorate.call.internal.Pacing;
 import io.quorate.engine.RingHealth;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
@@ -70,6 +73,17 @@ final class ClientProcess {
     /** Draws whether the next operation starts in the present callback. It then stays on that callback's loop. */
     boolean chains(final SeededRandom random) {
         return parts().transport().ownsLoop() && random.chance(CHAIN_PROBABILITY);
+    }
+
+    /** What a batch needs. */
+    Calls calls(final int batchConcurrency) {
+        return new Calls(
+                engine(),
+                parts().env(),
+                new Faults(engine().metrics(), ClientListener.NONE),
+                config.timing().requestTimeoutNs(),
+                batchConcurrency,
+                new Pacing(0));
     }
 
     boolean hasStarted() {

@@ -1,5 +1,8 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.call.internal.Batch;
+import io.quorate.call.internal.BatchEntries;
+import io.quorate.call.internal.ViewCopy;
 import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.QuorumEngine;
@@ -11,6 +14,8 @@ import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.Operation;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +36,8 @@ final class SimulatedClient {
 
     private static final double RESUME_PROBABILITY = 0.5;
     private static final double MEAN_RESUME_NS = 50e6;
+    private static final double CANCEL_PROBABILITY = 0.05;
+    private static final double MEAN_CANCEL_NS = 1e6;
     private static final byte[] NO_VALUE = new byte[0];
 
     /** One operation in flight, from its invocation to its decision. */
@@ -131,6 +138,11 @@ final class SimulatedClient {
 
     private void invoke(final int lane, final int operationsLeft) {
         final Operation.Kind kind = workload.kind(random);
+        final int size = Math.min(operationsLeft, workload.callSize(random));
+        if (size > 1) {
+            beginBatch(lane, kind, size, failed -> think(lane, operationsLeft - size, failed));
+            return;
+        }
         final String value = kind == Operation.Kind.PUT ? workload.newValue(name, random) : null;
         begin(
                 lane,
@@ -139,6 +151,47 @@ final class SimulatedClient {
                 value,
                 workload.timeoutNs(random),
                 failed -> think(lane, operationsLeft - 1, failed));
+    }
+
+    /** Each key is an operation of the history. A key may appear twice. */
+    private void beginBatch(final int lane, final Operation.Kind kind, final int size, final Continuation then) {
+        final long timeoutNs = workload.timeoutNs(random);
+        final int[] left = {size};
+        final Continuation afterKey = failed -> {
+            if (--left[0] == 0) {
+                then.decided(failed);
+            }
+        };
+        final List<Pending> keys = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            final String value = kind == Operation.Kind.PUT ? workload.newValue(name, random) : null;
+            keys.add(invoked(lane, workload.key(random), kind, value, timeoutNs, afterKey));
+        }
+        // With fewer places than keys, one chunk's end starts the next.
+        final int concurrency = random.below(2) == 0 ? size : 4;
+        final boolean wantPrevious = kind != Operation.Kind.GET && random.below(2) == 0;
+        final Batch<?> batch = new Batch<>(
+                        client.calls(concurrency), kindOf(kind), new Entries(keys), wantPrevious, timeoutNs, null)
+                .start();
+        if (random.chance(CANCEL_PROBABILITY)) {
+            process.after(random.exponential(MEAN_CANCEL_NS), () -> {
+                world.trace(TraceType.BATCH_CANCELLED, name, lane);
+                batch.cancel(false);
+            });
+        }
+    }
+
+    private Pending invoked(
+            final int lane,
+            final String key,
+            final Operation.Kind kind,
+            final @Nullable String value,
+            final long timeoutNs,
+            final Continuation then) {
+        world.trace(TraceType.INVOKE, name, kind.ordinal() ^ key.hashCode());
+        world.note(() -> name + " calls " + kind + " " + key + (value == null ? "" : " := " + value));
+        recorder.invoked();
+        return new Pending(lane, key, kind, value, timeoutNs, then);
     }
 
     /** A get outside of the workload. */
@@ -162,10 +215,7 @@ final class SimulatedClient {
         final QuorumEngine running = client.engine();
         final byte[] keyBytes = key.getBytes(StandardCharsets.US_ASCII);
         final byte[] valueBytes = value == null ? NO_VALUE : workload.encode(value);
-        world.trace(TraceType.INVOKE, name, kind.ordinal() ^ key.hashCode());
-        world.note(() -> name + " calls " + kind + " " + key + (value == null ? "" : " := " + value));
-        final Pending pending = new Pending(lane, key, kind, value, timeoutNs, then);
-        recorder.invoked();
+        final Pending pending = invoked(lane, key, kind, value, timeoutNs, then);
         running.begin(
                 kindOf(kind),
                 keyBytes,
@@ -258,5 +308,51 @@ final class SimulatedClient {
             case PUT -> OperationKind.PUT;
             case DELETE -> OperationKind.DELETE;
         };
+    }
+
+    /** The keys of a batch. */
+    private final class Entries implements BatchEntries<List<Pending>> {
+
+        private final List<Pending> keys;
+
+        Entries(final List<Pending> keys) {
+            this.keys = keys;
+        }
+
+        @Override
+        public int size() {
+            return keys.size();
+        }
+
+        @Override
+        public long length(final int index) {
+            return (long) key(index).length + value(index).length;
+        }
+
+        @Override
+        public byte[] key(final int index) {
+            return keys.get(index).key.getBytes(StandardCharsets.US_ASCII);
+        }
+
+        @Override
+        public byte[] value(final int index) {
+            final String value = keys.get(index).value;
+            return value == null ? NO_VALUE : workload.encode(value);
+        }
+
+        @Override
+        public void succeeded(final int index, final OperationView view) {
+            onDecided(view, keys.get(index));
+        }
+
+        @Override
+        public void failed(final int index, final QuorateException error) {
+            onDecided(ViewCopy.ofError(error), keys.get(index));
+        }
+
+        @Override
+        public List<Pending> result() {
+            return keys;
+        }
     }
 }

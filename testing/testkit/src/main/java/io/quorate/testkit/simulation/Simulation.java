@@ -53,6 +53,7 @@ public final class Simulation {
     /** Longer than two ring refreshes. */
     private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(75);
 
+    private static final int LARGEST_BATCH = 7;
     private static final long MAX_QUIET_WAKES = 60;
     private static final long NS_PER_MS = 1_000_000;
 
@@ -75,10 +76,10 @@ public final class Simulation {
     private int clientsDone;
     private int finalOperations;
 
-    private Simulation(final SimulationOptions options) {
+    private Simulation(final SimulationOptions options, final int largestBatch) {
         this.options = options;
         this.world = new SimulatedWorld(options.seed(), options.log());
-        this.workload = new Workload(world, options);
+        this.workload = new Workload(world, options, largestBatch);
         this.recorder = new HistoryRecorder(world, workload, options.consistency());
         this.reads = drawReads();
         this.cluster = new SimulatedCluster(
@@ -97,8 +98,17 @@ public final class Simulation {
      * @throws IllegalStateException if the simulated code fails internally
      */
     public static SimulationReport run(final SimulationOptions options) {
+        return run(options, 1);
+    }
+
+    /** Like {@link #run(SimulationOptions)}, but about half of the calls are batches, and some of those are cancelled. */
+    static SimulationReport runWithBatches(final SimulationOptions options) {
+        return run(options, LARGEST_BATCH);
+    }
+
+    private static SimulationReport run(final SimulationOptions options, final int largestBatch) {
         try {
-            return new Simulation(options).run();
+            return new Simulation(options, largestBatch).run();
         } catch (final RuntimeException e) {
             throw new IllegalStateException("simulation failed; " + options, e);
         }
@@ -357,7 +367,7 @@ public final class Simulation {
         return switch (options.plantedBug()) {
             case NONE ->
                 new EngineConfig.Reads(
-                        random.below(2) == 0 ? ReadFanOut.ALL : ReadFanOut.QUORUM,
+                        random.below(2) == 0 || workload.hasBatches() ? ReadFanOut.ALL : ReadFanOut.QUORUM,
                         "",
                         LARGE_VALUE_BYTES[random.below(LARGE_VALUE_BYTES.length)]);
             case VERSION_VOTES_WITHOUT_VALUE -> new EngineConfig.Reads(ReadFanOut.ALL, "", 1);

@@ -33,5 +33,7 @@ enum TraceType {
     /** The engine has taken a reply straight from its frame. */
     CHECKED_REPLY,
     /** An operation starts in a callback on a loop. */
-    CHAINED_START
+    CHAINED_START,
+    /** A client cancels a batch. */
+    BATCH_CANCELLED
 }

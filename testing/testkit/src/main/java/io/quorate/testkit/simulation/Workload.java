@@ -27,9 +27,11 @@ final class Workload {
     private final double getShare;
     private final double deleteShare;
     private final double meanThinkNs;
+    private final int largestBatch;
     private int values;
 
-    Workload(final SimulatedWorld world, final SimulationOptions options) {
+    Workload(final SimulatedWorld world, final SimulationOptions options, final int largestBatch) {
+        this.largestBatch = largestBatch;
         final SeededRandom random = world.random("workload");
         this.lanesPerClient = options.lanesPerClient();
         this.operationsPerLane = options.operationsPerLane();
@@ -57,6 +59,15 @@ final class Workload {
     /** Half of the operations go to the first key; the rest are spread over all keys. */
     String key(final SeededRandom random) {
         return random.chance(HOT_KEY) ? keys.get(0) : keys.get(random.below(keys.size()));
+    }
+
+    boolean hasBatches() {
+        return largestBatch > 1;
+    }
+
+    /** How many keys the next call has. */
+    int callSize(final SeededRandom random) {
+        return hasBatches() && random.below(2) == 0 ? 2 + random.below(largestBatch - 1) : 1;
     }
 
     Operation.Kind kind(final SeededRandom random) {

@@ -1,0 +1,118 @@
+package io.quorate.testkit.simulation;
+
+import static io.quorate.testkit.simulation.PlantedSource.in;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import io.quorate.testkit.simulation.PlantedSource.Edit;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks the checks of batches: each rule of a chunk is broken in a copy of the real classes, and must be missed. */
+@Tag("slow")
+@ExtendWith(QuietLogs.class)
+final class BatchBugTest {
+
+    private static final int MAX_SEEDS = 300;
+
+    private record Check(Class<?> test, String method) {}
+
+    private static final Check SIMULATION = new Check(BatchBugTest.class, "simulate");
+    private static final Check AS_SINGLES =
+            new Check(BatchAsSinglesTest.class, "shouldActLikeSingleCallsWhenRepliesAreTheSame");
+
+    @SuppressWarnings("ImmutableEnumChecker") // both fields are records of constants
+    enum Bug {
+        WRITERS_NOT_COMPARED(AS_SINGLES, in("Agreement", "&& reply.writerId() == writerId(key)", "")),
+        TIMESTAMPS_NOT_COMPARED(SIMULATION, in("Agreement", "&& reply.timestamp() == timestamp(key)", "")),
+        PREVIOUS_NOT_COMPARED(AS_SINGLES, in("Agreement", "(isGet || hasSamePrevious(key, reply))", "true")),
+        QUORUM_TOO_SMALL(SIMULATION, in("Agreement", "replicas, rules.required)", "replicas, rules.required - 1)")),
+        GET_NOT_CONFIRMED(
+                SIMULATION, in("Agreement", "(!isGet || rules.needsNoWriteBack(", "(true || rules.needsNoWriteBack(")),
+        VERSION_VOTES_WITHOUT_VALUE(
+                SIMULATION, in("Agreement", "(hasValue(key) || result(key) != ReplicaReply.VALUE)", "true")),
+        VOTES_OF_THE_LAST_CHUNK(SIMULATION, in("Agreement", "Arrays.fill(ints, 0, keyCount * INTS, 0);", "")),
+        VALUE_OF_ANOTHER_KEY(SIMULATION, in("Agreement", "VALUE_OFFSET] = offset;", "VALUE_OFFSET] = 0;")),
+        RESULT_FOR_ANOTHER_KEY(SIMULATION, in("Batch", "new Item(first + position)", "new Item(position)")),
+        FOREIGN_STORE_VOTES(AS_SINGLES, in("ChunkSlot", "(isStoreChecked || node.isItsStore(high, low))", "true")),
+        ONE_STORE_VOTES_TWICE(
+                script("shouldGiveOneVoteWhenTwoMembersHaveOneStore"), in("ChunkSends", "!isKnown(high, low)", "true")),
+        MOVING_KEY_ASKS_NEW_MEMBERS_ALONE(
+                SIMULATION, in("ChunkSlot", "keys.ring().formerReplicas(keys.ringSlot(key)) == 0", "true")),
+        WRITES_SHARE_A_VERSION(SIMULATION, in("ChunkKeys", "key == 0 ? first : clock.next(0)", "first")),
+        HAND_OVER_CHANGES_THE_VERSION(
+                AS_SINGLES,
+                in("HandOver", "slot.request().requestId(sends.requestId(key));", "setup.stamp(slot.state(), 0, 0);")),
+        HAND_OVER_TAKES_NEW_ROSTERS(
+                script("shouldCountNoOldAckWhenARosterChangesBeforeTheHandOver"),
+                in("HandOver", "sends.rosters()", "null")),
+        HAND_OVER_FORGETS_A_DOUBT(AS_SINGLES, in("HandOver", "peer.fate,", "ReplicaListener.NOT_SENT,")),
+        UNLIKE_FAILURES_SHARE_A_RECORD(AS_SINGLES, in("ChunkSends", "peer.fate == fate && peer.code == code", "true")),
+        LATE_DIFFERENCE_NOT_REPAIRED(AS_SINGLES, in("ChunkSlot", "(isLate && !keys.areGets())", "isLate")),
+        LOST_QUORUM_NOT_NOTICED(AS_SINGLES, in("ChunkSlot", "&& agreement.isPossibleAmong(others)", "")),
+        LOST_VALUE_NOT_FETCHED(AS_SINGLES, in("ChunkSlot", "&& keys.valueReplica(key) != replica", "")),
+        SILENCE_NOT_HANDED_OVER(AS_SINGLES, in("ChunkSlot", "isDue && answer.isUndecided(key)", "false")),
+        HEALTHY_REPLICA_NOT_RETRIED(
+                script("shouldRetrySoonWhenAHealthyReplicaIsOverloaded"),
+                in("ChunkSlot", "code == ReplicaListener.CODE_NO_VOTE || node.isUnhealthy()", "true")),
+        DOWN_REPLICA_ENDS_CHUNKS(
+                script("shouldKeepAllKeysInTheirChunkWhenAReplicaIsDown"),
+                in("ChunkSlot", "return waits", "return false")),
+        STRAGGLER_HOLDS_ALL(
+                script("shouldFreeTheOtherKeysSoonAndSendNothingTwiceWhenOneIsSlow"),
+                in("ChunkSlot", "if (hasStragglerLimit)", "if (true)")),
+        CANCELLED_WRITE_NOT_APPLIED(
+                script("shouldKeepWhatHasAgreedAndDoubtTheRestWhenACallbackCancels"),
+                in("ChunkAnswer", "isSent && !keys.areGets()", "false")),
+        WINDOW_COUNTS_CHUNKS(
+                script("shouldSendNoMoreThanTheWindowWhenBatchesPileUp"),
+                in("ChunkSlot", "window.tryEnter(weight)", "window.tryEnter(1)")),
+        LINGERING_COUNTS_CHUNKS(
+                script("shouldBoundAndEndItsLingeringWhenAReplicaIsSilent"),
+                in("Shards", "place < slot.weight", "place < 1"));
+
+        private final Check check;
+        private final Edit edit;
+
+        Bug(final Check check, final Edit edit) {
+            this.check = check;
+            this.edit = edit;
+        }
+
+        private static Check script(final String method) {
+            return new Check(BatchScriptsTest.class, method);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Bug.class)
+    void shouldCatchItWhenABugIsPlanted(final Bug bug, @TempDir final Path classes) throws Exception {
+        try (URLClassLoader planted = PlantedSource.load(List.of(bug.edit), classes)) {
+            final String found = PlantedSource.failureOf(planted, bug.check.test, bug.check.method);
+
+            assertNotNull(found, "nothing has caught it");
+            System.out.println(bug + ": " + found.lines().findFirst().orElseThrow());
+        }
+    }
+
+    /** Runs on the planted classes. The simulation throws if a key is decided twice, or late. */
+    void simulate() {
+        for (long seed = 0; seed < MAX_SEEDS; seed++) {
+            try {
+                assertEquals(
+                        List.of(),
+                        Simulation.runWithBatches(BatchSimulationTest.optionsOf(seed))
+                                .violations(),
+                        "seed " + seed);
+            } catch (final IllegalStateException e) {
+                throw new AssertionError("seed " + seed + ": " + e.getCause(), e);
+            }
+        }
+    }
+}
