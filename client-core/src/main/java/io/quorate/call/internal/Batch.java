@@ -260,6 +260,9 @@ public final class Batch<R> extends CallFuture<R> {
             }
             // With two chunks in flight, client and nodes work at the same time.
             final int wanted = left <= free ? left : Math.min(free, concurrency / 2);
+            if (wanted > Chunk.MAX_KEYS) {
+                beginBurst();
+            }
             if (wanted > 1 && tryBeginChunk(index, Math.min(wanted, Chunk.MAX_KEYS), leftNs)) {
                 return true;
             }
@@ -306,10 +309,7 @@ public final class Batch<R> extends CallFuture<R> {
             skip(index, unbegun(key));
             return;
         }
-        // In a burst, so that each node gets its share in one frame.
-        if (bursting == null && calls.engine().beginBurst()) {
-            bursting = Thread.currentThread();
-        }
+        beginBurst();
         inFlight.incrementAndGet();
         final Item item = new Item(index);
         final Object attachment = item.attachment();
@@ -326,6 +326,13 @@ public final class Batch<R> extends CallFuture<R> {
         }
         begun = index + 1;
         started(item, id);
+    }
+
+    /** So that each node gets its share of several operations in one frame. */
+    private void beginBurst() {
+        if (bursting == null && calls.engine().beginBurst()) {
+            bursting = Thread.currentThread();
+        }
     }
 
     private void skip(final int index, final QuorateException error) {
