@@ -1,7 +1,7 @@
 package io.quorate.load.workload;
 
 /**
- * Stateless random numbers: each is a pure function of seed, index and lane, so any thread on any machine can draw those of any operation,
+ * Stateless random numbers: each is a pure function of seed, index and stream, so any thread on any machine can draw those of any operation,
  * in any order.
  *
  * <p><b>Threads.</b> Any, pure functions. <b>Allocation.</b> None.
@@ -10,8 +10,8 @@ package io.quorate.load.workload;
  */
 final class Draws {
 
-    /** The purposes of an operation's random numbers. Each has its own lane, so a new one does not change the others. */
-    static final int LANES = 8;
+    /** The purposes of an operation's random numbers. Each has its own stream, so a new one does not change the others. */
+    static final int STREAMS = 8;
 
     /** Time to the next arrival. */
     static final int GAP = 0;
@@ -35,8 +35,8 @@ final class Draws {
     private Draws() {}
 
     /** 64 uniformly distributed bits. The seed should have been through {@link #mix}, so that near seeds share nothing. */
-    static long bits(final long mixedSeed, final long index, final int lane) {
-        return mix(mixedSeed + (index * LANES + lane + 1) * GOLDEN_GAMMA);
+    static long bits(final long mixedSeed, final long index, final int stream) {
+        return mix(mixedSeed + (index * STREAMS + stream + 1) * GOLDEN_GAMMA);
     }
 
     /** Returns the next bits of a stream that starts with the given ones, for callers that need more than one number. */

@@ -74,7 +74,7 @@ final class Answers {
     }
 
     private void end(final AtomicCall call, final @Nullable QuorateException error) {
-        call.lane = null;
+        call.driver = null;
         gate.leave(call.bytes);
         final long tookNs = env.nowNs() - call.beginNs;
         accounting.countEnd(call.kind.code(), error, tookNs);

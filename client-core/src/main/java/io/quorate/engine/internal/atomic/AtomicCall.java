@@ -49,7 +49,7 @@ public final class AtomicCall extends Proposal {
 
     /** Where it waits; null before it has begun, and after its end. Confined to the {@link Mailbox}. */
     @Nullable
-    Lane lane;
+    KeyDriver driver;
 
     AtomicCall(
             final OperationKind kind,

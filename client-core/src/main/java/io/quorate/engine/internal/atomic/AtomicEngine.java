@@ -41,7 +41,7 @@ public final class AtomicEngine {
     private final ClientMetrics metrics;
     private final GuardedListener listener;
     private final Stamps stamps;
-    private final Lanes lanes;
+    private final KeyDrivers drivers;
 
     /** {@code onTimeout} is told the timeout of each operation. */
     public AtomicEngine(
@@ -66,7 +66,7 @@ public final class AtomicEngine {
         this.listener = listener;
         this.stamps = stamps;
         final BallotSource ballots = new BallotSource(env, stamps);
-        this.lanes = new Lanes(
+        this.drivers = new KeyDrivers(
                 env,
                 phases,
                 ballots,
@@ -78,7 +78,7 @@ public final class AtomicEngine {
 
     /** Wraps a change that runs user code, for one operation. */
     public Change guarded(final Change change) {
-        return new UserChange(change, lanes);
+        return new UserChange(change, drivers);
     }
 
     /**
@@ -121,7 +121,8 @@ public final class AtomicEngine {
             accounting.refused(OperationKind.ATOMIC_GET.code(), refusal);
             throw refusal;
         }
-        return new LeaseWaiter(new LeaseCalls(this, lanes, request.timeoutNs()), lanes.waiters, key, value, request);
+        return new LeaseWaiter(
+                new LeaseCalls(this, drivers, request.timeoutNs()), drivers.waiters, key, value, request);
     }
 
     private AtomicCall begin(
@@ -136,7 +137,7 @@ public final class AtomicEngine {
         final long bytes = (long) key.length + (value == null ? 0 : value.length);
         final AtomicCall call = new AtomicCall(kind, key, bytes, change, env.nowNs(), timeoutNs, handler);
         QuorateException error = refusal;
-        if (error == null && handler.caller() == null && lanes.mailbox.isCongested()) {
+        if (error == null && handler.caller() == null && drivers.mailbox.isCongested()) {
             error = AtomicErrors.congested();
         }
         final boolean isOpen = gate.isOpen();
@@ -152,23 +153,23 @@ public final class AtomicEngine {
             if (lease == null) {
                 accounting.refused(kind.code(), refused);
             } else {
-                lanes.mailbox.tell(lease, Mailbox.TaskKind.EVENT, () -> accounting.refused(kind.code(), refused));
+                drivers.mailbox.tell(lease, Mailbox.TaskKind.EVENT, () -> accounting.refused(kind.code(), refused));
             }
             handler.onError(error);
             return call;
         }
         onTimeout.accept(timeoutNs);
         metrics.increment(kind == OperationKind.ATOMIC_GET ? Counter.ATOMIC_GETS : Counter.ATOMIC_WRITES);
-        call.origin = lease == null ? lanes.mailbox.originOf(call) : lease;
+        call.origin = lease == null ? drivers.mailbox.originOf(call) : lease;
         if (change instanceof UserChange function) {
             function.belongTo(call);
         }
         if (lease == null) {
             call.trace = listener.onStart(kind);
         } else if (listener.hearsReplies()) {
-            lanes.mailbox.tell(call.origin, Mailbox.TaskKind.EVENT, () -> call.trace = listener.onStart(kind));
+            drivers.mailbox.tell(call.origin, Mailbox.TaskKind.EVENT, () -> call.trace = listener.onStart(kind));
         }
-        lanes.mailbox.postAsCaller(call.origin, () -> lanes.begin(call));
+        drivers.mailbox.postAsCaller(call.origin, () -> drivers.begin(call));
         return call;
     }
 
@@ -192,11 +193,11 @@ public final class AtomicEngine {
 
     /** Fails an operation as cancelled, unless it has ended. */
     public void cancel(final AtomicCall call) {
-        lanes.mailbox.postAsCaller(call.origin, () -> {
-            if (call.lane != null) {
-                call.lane.abandon(call, AtomicErrors.cancelled(call));
+        drivers.mailbox.postAsCaller(call.origin, () -> {
+            if (call.driver != null) {
+                call.driver.abandon(call, AtomicErrors.cancelled(call));
             } else {
-                lanes.backlog.fail(call, AtomicErrors.cancelled(call));
+                drivers.backlog.fail(call, AtomicErrors.cancelled(call));
             }
         });
     }
@@ -208,7 +209,7 @@ public final class AtomicEngine {
 
     /** Does what is due. For the timer thread. */
     public void tick() {
-        lanes.mailbox.onTick();
+        drivers.mailbox.onTick();
     }
 
     /** Whether this thread is at work for atomic keys, and so must not wait for one. */
@@ -218,24 +219,24 @@ public final class AtomicEngine {
 
     /** Fails all waits for leases, which then leave their queues. */
     public void endWaits() {
-        lanes.mailbox.postAsCaller(this, lanes.waiters::close);
+        drivers.mailbox.postAsCaller(this, drivers.waiters::close);
     }
 
     /** Whether {@link #endWaits} has finished, and so every release that was asked for before it has begun. */
     public boolean haveWaitsEnded() {
-        return lanes.waiters.haveLeft();
+        return drivers.waiters.haveLeft();
     }
 
     /** Fails all operations that have not ended. */
     public void close() {
-        lanes.mailbox.postLast(lanes::close);
+        drivers.mailbox.postLast(drivers::close);
     }
 
     // ---- for the watchdog
 
     /** Taken by the thread that is at work for atomic keys. */
     public Ownership worker() {
-        return lanes.mailbox.worker();
+        return drivers.mailbox.worker();
     }
 
     /**
@@ -243,19 +244,19 @@ public final class AtomicEngine {
      * follow. Until {@link #endOffloading}, user code runs on spare threads.
      */
     public boolean evictWorker(final SparePools spare) {
-        return lanes.mailbox.evict(spare);
+        return drivers.mailbox.evict(spare);
     }
 
     public void resumeAfterEviction() {
-        lanes.mailbox.post(lanes::resumeAfterEviction);
+        drivers.mailbox.post(drivers::resumeAfterEviction);
     }
 
     public void endOffloading() {
-        lanes.mailbox.endOffloading();
+        drivers.mailbox.endOffloading();
     }
 
     /** Repeats the phases that wait on stuck shards. */
     public void leaveStuckShards() {
-        lanes.mailbox.post(lanes::leaveStuckShards);
+        drivers.mailbox.post(drivers::leaveStuckShards);
     }
 }

@@ -17,22 +17,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaseCalls {
     private final AtomicEngine engine;
-    private final Lanes lanes;
+    private final KeyDrivers drivers;
     private final long timeoutNs;
     private @Nullable AtomicCall last;
 
-    LeaseCalls(final AtomicEngine engine, final Lanes lanes, final long timeoutNs) {
+    LeaseCalls(final AtomicEngine engine, final KeyDrivers drivers, final long timeoutNs) {
         this.engine = engine;
-        this.lanes = lanes;
+        this.drivers = drivers;
         this.timeoutNs = timeoutNs;
     }
 
     Env env() {
-        return lanes.env;
+        return drivers.env;
     }
 
     long roundTripNs() {
-        return lanes.readRoundTripNs();
+        return drivers.readRoundTripNs();
     }
 
     boolean isRunning() {
@@ -40,37 +40,37 @@ final class LeaseCalls {
     }
 
     void post(final Runnable task) {
-        lanes.mailbox.postAsCaller(this, task);
+        drivers.mailbox.postAsCaller(this, task);
     }
 
     /** Runs a task that completes a user's future, whose continuations may block. */
     void complete(final Runnable task) {
-        post(() -> lanes.mailbox.tell(this, Mailbox.TaskKind.CONTINUATION, task));
+        post(() -> drivers.mailbox.tell(this, Mailbox.TaskKind.CONTINUATION, task));
     }
 
     /** Runs the user's reaction to a loss, which may block. */
     void tellLoss(final Runnable code) {
-        lanes.mailbox.tell(this, Mailbox.TaskKind.LOSS_NOTICE, code);
+        drivers.mailbox.tell(this, Mailbox.TaskKind.LOSS_NOTICE, code);
     }
 
     /** Runs a task after a time, or when the client is closed. */
     Timers.Timer after(final long delayNs, final Runnable task) {
-        return lanes.mailbox.schedule(env().nowNs() + delayNs, task);
+        return drivers.mailbox.schedule(env().nowNs() + delayNs, task);
     }
 
     void cancel(final Timers.@Nullable Timer timer) {
-        lanes.mailbox.cancel(timer);
+        drivers.mailbox.cancel(timer);
     }
 
     /** Whether the key had a value when this client last used it. Only a hint. */
     boolean hadValue(final byte[] key) {
-        return lanes.present.contains(key);
+        return drivers.present.contains(key);
     }
 
     /** The change of the latest operation has become ready. */
     void resumeLast() {
-        if (last != null && last.lane != null) {
-            lanes.due(last.lane);
+        if (last != null && last.driver != null) {
+            drivers.due(last.driver);
         }
     }
 

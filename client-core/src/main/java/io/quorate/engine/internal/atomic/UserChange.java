@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The change of an update, whose function or codec may block. Usually it runs at once, amid its lane's step. If it
- * may not run on this thread, or its thread is evicted, the step is aborted, and the lane waits. The repeated step then
+ * The change of an update, whose function or codec may block. Usually it runs at once, amid its driver's step. If it
+ * may not run on this thread, or its thread is evicted, the step is aborted, and the driver waits. The repeated step then
  * finds the result here. So a slow function delays only the writes of its own key.
  *
  * <p><b>Threads.</b> Confined to the {@link Mailbox}, but for the function itself.
@@ -28,7 +28,7 @@ final class UserChange implements Change {
     }
 
     private final Change function;
-    private final Lanes lanes;
+    private final KeyDrivers drivers;
 
     @SuppressWarnings("NullAway.Init") // set before the call is posted
     private AtomicCall call;
@@ -36,18 +36,18 @@ final class UserChange implements Change {
     private volatile @Nullable Result last;
     private volatile boolean isRunning;
 
-    UserChange(final Change function, final Lanes lanes) {
+    UserChange(final Change function, final KeyDrivers drivers) {
         this.function = function;
-        this.lanes = lanes;
+        this.drivers = drivers;
     }
 
     void belongTo(final AtomicCall newCall) {
         call = newCall;
     }
 
-    /** Whether its lane has to wait for it. */
+    /** Whether its driver has to wait for it. */
     boolean isAwaited() {
-        return isRunning && call.lane != null;
+        return isRunning && call.driver != null;
     }
 
     @Override
@@ -65,13 +65,13 @@ final class UserChange implements Change {
     }
 
     private void evaluate(final @Nullable Entry present) {
-        final Mailbox mailbox = lanes.mailbox;
-        Objects.requireNonNull(call.lane).lastFunction = this;
+        final Mailbox mailbox = drivers.mailbox;
+        Objects.requireNonNull(call.driver).lastFunction = this;
         isRunning = true;
         if (!mailbox.mayRunUserCode(call.origin)) {
             mailbox.tell(call.origin, Mailbox.TaskKind.UPDATE_FUNCTION, () -> {
                 apply(present);
-                resumeLane();
+                resumeDriver();
             });
             throw new StepAborted();
         }
@@ -85,12 +85,12 @@ final class UserChange implements Change {
 
     private void endOrResume(final long userCode) {
         try {
-            lanes.mailbox.endUserCode(userCode);
+            drivers.mailbox.endUserCode(userCode);
         } catch (final Mailbox.Evicted evicted) {
             try {
-                resumeLane();
+                resumeDriver();
             } catch (final Throwable fault) {
-                // Only the eviction may leave this thread. The lane's timer still ends the call.
+                // Only the eviction may leave this thread. The driver's timer still ends the call.
                 evicted.addSuppressed(fault);
             }
             throw evicted;
@@ -107,10 +107,10 @@ final class UserChange implements Change {
         }
     }
 
-    private void resumeLane() {
-        lanes.mailbox.postAsCaller(call.origin, () -> {
-            if (call.lane != null) {
-                lanes.due(call.lane);
+    private void resumeDriver() {
+        drivers.mailbox.postAsCaller(call.origin, () -> {
+            if (call.driver != null) {
+                drivers.due(call.driver);
             }
         });
     }

@@ -64,6 +64,10 @@ record Attempt(Version version, Envelope state, List<Proposal> proposals, Verdic
         return index < 0 ? null : verdicts[index];
     }
 
+    Phase accept() {
+        return Phase.accept(version, state.encode());
+    }
+
     boolean hasClaimed() {
         for (int i = 0; i < verdicts.length; i++) {
             if (verdicts[i].isApplied() && proposals.get(i).change.kind() == Change.Kind.CLAIMING) {

@@ -22,6 +22,7 @@ final class Contention {
 
     private static final int RESERVE_SHARE = 4;
 
+    private boolean takesTurns;
     private double rivals;
     private boolean hasMetRival;
     private long metNs;
@@ -32,6 +33,7 @@ final class Contention {
     private Version seenPromise = Version.NONE;
 
     void clear() {
+        takesTurns = false;
         rivals = 0;
         hasMetRival = false;
         seenPromise = Version.NONE;
@@ -48,6 +50,19 @@ final class Contention {
     /** Raises the backoff after a failure of replicas, as a rival would. */
     void onFailure() {
         rivals = Math.min(rivals + 1, MAX_RIVALS);
+    }
+
+    /** Whether another client has written between the last two rounds. A step without a prepare would likely lose then. */
+    boolean takesTurns() {
+        return takesTurns;
+    }
+
+    void onOthersTurn() {
+        takesTurns = true;
+    }
+
+    void onOwnTurnAgain() {
+        takesTurns = false;
     }
 
     void onFree() {

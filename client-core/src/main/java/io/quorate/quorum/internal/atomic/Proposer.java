@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes one atomic key, by rounds of CASPaxos. All operations that wait share the next round.
+ * Changes one atomic key, by rounds of CASPaxos. All operations that wait share the next round. {@link Stage} has its states.
  *
  * <ol>
  *   <li><b>Prepare</b> a new ballot: a majority promises to count no lower one, and reports its states. The highest is
@@ -58,42 +58,19 @@ public final class Proposer implements KeyMachine {
     private final Contention contention = new Contention();
     private final OpenRound otherRound = new OpenRound();
 
+    private Stage stage = Stage.Ready.CHOOSING;
+
+    // What it knows of the key from earlier phases.
     private @Nullable Base base;
     private @Nullable OwnClaim claim;
-    private @Nullable ActivePhase active;
+
     private @Nullable QuorateException lastError;
     private long outbidTimestamp;
 
     /** No operation that waits has an earlier deadline. */
     private long firstDeadlineNs;
 
-    private boolean isPaused;
-    private long pausedUntilNs;
-    /** Whether the next prepare needs no read before it. */
-    private boolean mayPrepare;
-
-    /** Whether another client has written between the last two rounds. A step without a prepare would likely lose then. */
-    private boolean takesTurns;
-
     private Version ownBallot = Version.NONE;
-
-    /**
-     * The phase that is under way.
-     *
-     * @param phase the phase
-     * @param proposals the operations that it is for
-     * @param deadlineNs the latest of their deadlines
-     * @param from the base of an accept; null for the release of a claim
-     * @param attempt what an accept proposes
-     * @param mayBeOutdated whether a loss says only that the ballot was too low, not that another client is at work
-     */
-    private record ActivePhase(
-            Phase phase,
-            List<Proposal> proposals,
-            long deadlineNs,
-            @Nullable Base from,
-            @Nullable Attempt attempt,
-            boolean mayBeOutdated) {}
 
     @Override
     public void add(final Proposal proposal) {
@@ -104,21 +81,23 @@ public final class Proposer implements KeyMachine {
         if (proposal.isGet()) {
             // The get's reader has just found an abandoned round or an expired value, so a second read adds nothing.
             outbid(proposal.outbidTimestamp);
-            mayPrepare = active == null;
+            stage = stage instanceof Stage.Active ? stage : Stage.Ready.CLEARED;
+        } else if (stage instanceof Stage.Paused pause
+                && (needsShortBackoff(proposal) || proposal.deadlineNs - pause.untilNs() <= proposal.timeoutNs / 2)) {
+            // A pause that was chosen for other operations must not use up the time of this one.
+            stage = Stage.Ready.CHOOSING;
         }
-        // A pause that was chosen for other operations must not use up the time of this one.
-        isPaused &= !proposal.isGet()
-                && !isHurried(proposal)
-                && proposal.deadlineNs - pausedUntilNs > proposal.timeoutNs / 2;
     }
 
     @Override
     public void proceed(final KeyEffects out) {
         failOverdue(out);
-        if (active == null && !isIdle() && isPaused && out.nowNs() - pausedUntilNs < 0) {
-            out.wakeAt(pausedUntilNs);
-        } else if (active == null && !isIdle()) {
-            isPaused = false;
+        if (stage instanceof Stage.Paused pause && out.nowNs() - pause.untilNs() >= 0) {
+            stage = Stage.Ready.CHOOSING;
+        }
+        if (stage instanceof Stage.Paused pause) {
+            out.wakeAt(pause.untilNs());
+        } else if (stage instanceof Stage.Ready && !isIdle()) {
             advance(out);
         }
         if (!isIdle() && !endsWithPhase(firstDeadlineNs)) {
@@ -135,7 +114,7 @@ public final class Proposer implements KeyMachine {
         } else if (base != null) {
             failOvertaken(base.state().lineage(), out);
             accept(base, out);
-        } else if (mayPrepare) {
+        } else if (stage == Stage.Ready.CLEARED) {
             prepare(null, out);
         } else if (contention.isContended(out) || !open.isEmpty()) {
             read(out);
@@ -173,14 +152,14 @@ public final class Proposer implements KeyMachine {
 
     private void read(final KeyEffects out) {
         final List<Proposal> proposals = nextRound();
-        begin(new ActivePhase(Phase.READ, proposals, lastDeadlineNs(proposals), null, null, false), out);
+        begin(Phase.READ, new Stage.Reading(proposals, lastDeadlineNs(proposals)), out);
     }
 
     private void prepare(final @Nullable PrepareCondition condition, final KeyEffects out) {
         ownBallot = out.newBallot(outbidTimestamp);
         final Phase phase = condition == null ? Phase.prepare(ownBallot) : Phase.prepare(ownBallot, condition);
         final List<Proposal> proposals = nextRound();
-        begin(new ActivePhase(phase, proposals, lastDeadlineNs(proposals), null, null, !mayPrepare), out);
+        begin(phase, new Stage.Preparing(proposals, lastDeadlineNs(proposals), (Stage.Ready) stage), out);
     }
 
     private void release(final OwnClaim held, final KeyEffects out) {
@@ -189,15 +168,7 @@ public final class Proposer implements KeyMachine {
         claim = null;
         open.add(attempt);
         release.addAttempt(attempt.version());
-        begin(
-                new ActivePhase(
-                        Phase.accept(attempt.version(), attempt.state().encode()),
-                        attempt.proposals(),
-                        release.deadlineNs,
-                        null,
-                        attempt,
-                        true),
-                out);
+        begin(attempt.accept(), new Stage.Releasing(attempt, release.deadlineNs), out);
     }
 
     private void accept(final Base known, final KeyEffects out) {
@@ -211,22 +182,24 @@ public final class Proposer implements KeyMachine {
         // A base is used once, so that no version ever has two values. A step that is aborted has sent nothing.
         base = null;
         if (attempt.isListed()) {
-            open.add(attempt);
-            for (int i = 0; i < proposals.size(); i++) {
-                if (attempt.verdicts()[i].isApplied()) {
-                    proposals.get(i).addAttempt(attempt.version());
-                }
-            }
+            remember(attempt);
         }
-        final Phase phase = Phase.accept(attempt.version(), attempt.state().encode());
         final boolean wasIdle = known.ageNs(out) > IDLE_ROUND_TRIPS * out.roundTripNs();
-        begin(new ActivePhase(phase, proposals, lastDeadlineNs(proposals), known, attempt, wasIdle), out);
+        begin(attempt.accept(), new Stage.Accepting(attempt, lastDeadlineNs(proposals), known, wasIdle), out);
     }
 
-    private void begin(final ActivePhase next, final KeyEffects out) {
-        active = next;
-        mayPrepare = false;
-        out.begin(next.phase(), next.deadlineNs());
+    private void remember(final Attempt attempt) {
+        open.add(attempt);
+        for (int i = 0; i < attempt.verdicts().length; i++) {
+            if (attempt.verdicts()[i].isApplied()) {
+                attempt.proposals().get(i).addAttempt(attempt.version());
+            }
+        }
+    }
+
+    private void begin(final Phase phase, final Stage.Active next, final KeyEffects out) {
+        stage = next;
+        out.begin(phase, next.deadlineNs());
     }
 
     /** The operations that have waited longest. So every operation of an open attempt is among them. */
@@ -249,15 +222,14 @@ public final class Proposer implements KeyMachine {
 
     @Override
     public void onResult(final PhaseResult result, final KeyEffects out) {
-        final ActivePhase ended = active;
-        if (ended == null) {
+        if (!(stage instanceof Stage.Active ended)) {
             return;
         }
         if (result instanceof PhaseResult.Answered read && read.kind() == ReplicaRequest.READ_PAIR) {
             // While the phase is still active, so that the result can come once more if this step is aborted.
             answerFromRead(ended, read, out);
         }
-        active = null;
+        stage = Stage.Ready.CHOOSING;
         if (result instanceof PhaseResult.Failed failed) {
             onFailed(ended, failed, out);
         } else if (result instanceof PhaseResult.Answered answered) {
@@ -266,18 +238,18 @@ public final class Proposer implements KeyMachine {
                 onRead(answered, out);
             } else if (!answered.isWon()) {
                 onLost(ended, answered, out);
-            } else if (ended.attempt() == null) {
-                onPrepared(ended, answered, out);
-            } else if (ended.from() == null) {
+            } else if (ended instanceof Stage.Accepting accept) {
+                onChosen(accept.from(), accept.attempt(), answered, out);
+            } else if (ended instanceof Stage.Proposing shortcut) {
                 open.clear();
-                answer(ended.attempt(), out);
+                answer(shortcut.attempt(), out);
             } else {
-                onChosen(ended.from(), ended.attempt(), answered, out);
+                onPrepared(ended, answered, out);
             }
         }
     }
 
-    private void answerFromRead(final ActivePhase ended, final PhaseResult.Answered read, final KeyEffects out) {
+    private void answerFromRead(final Stage.Active ended, final PhaseResult.Answered read, final KeyEffects out) {
         lastError = null;
         outbid(read.outbidTimestamp());
         final Found chosen = read.isWon() ? Found.of(read, out) : null;
@@ -301,7 +273,7 @@ public final class Proposer implements KeyMachine {
         // owner writes without prepares and may never pause, so waiting would not help.
         if (!isOwn && (read.showsOpenRound() || (hasRival && !read.isWon()))) {
             otherRound.observe(read, out);
-            if (!otherRound.isAbandoned(mostPressing().timeoutNs, out)) {
+            if (!otherRound.isAbandoned(mostUrgent().timeoutNs, out)) {
                 contention.onRivals(isSameRival ? 0 : 1, out);
                 backOff(out);
                 return;
@@ -311,7 +283,7 @@ public final class Proposer implements KeyMachine {
             pause(out);
         } else {
             contention.onFree();
-            mayPrepare = true;
+            stage = Stage.Ready.CLEARED;
         }
     }
 
@@ -367,8 +339,10 @@ public final class Proposer implements KeyMachine {
         }
     }
 
-    private void onPrepared(final ActivePhase ended, final PhaseResult.Answered found, final KeyEffects out) {
-        takesTurns &= Ballots.writerOf(found.version()) != Ballots.writerOf(ownBallot);
+    private void onPrepared(final Stage.Active ended, final PhaseResult.Answered found, final KeyEffects out) {
+        if (Ballots.writerOf(found.version()) == Ballots.writerOf(ownBallot)) {
+            contention.onOwnTurnAgain();
+        }
         base = Base.of(ownBallot, found, out);
         if (base == null) {
             ended.proposals().forEach(proposal -> fail(proposal, KeyEffects.Reason.UNREADABLE, out));
@@ -383,7 +357,7 @@ public final class Proposer implements KeyMachine {
         final boolean expires = chosen.state().expiresAtMs() != AtomicStates.NEVER;
         final boolean isClaim = expires && chosen.state().entry() != null && (claim != null || chosen.hasClaimed());
         claim = isClaim ? new OwnClaim(baseAfter(from, chosen, answered, out)) : null;
-        final boolean mayGoOn = !takesTurns || !isIdle() || contention.isContended(out);
+        final boolean mayGoOn = !contention.takesTurns() || !isIdle() || contention.isContended(out);
         // A state that expires is not kept as a base, because its next step is reserved for its tombstone.
         if (!expires && mayGoOn && out.isCurrentWriter(chosen.version())) {
             base = baseAfter(from, chosen, answered, out);
@@ -404,26 +378,47 @@ public final class Proposer implements KeyMachine {
         }
     }
 
-    private void onLost(final ActivePhase ended, final PhaseResult.Answered answered, final KeyEffects out) {
+    private void onLost(final Stage.Active ended, final PhaseResult.Answered answered, final KeyEffects out) {
         outbidTimestamp = answered.outbidTimestamp();
-        final boolean isPrepare = ended.attempt() == null;
-        final boolean wasFurtherStep =
-                ended.from() != null && !ended.from().step().equals(ownBallot);
-        takesTurns |= wasFurtherStep;
-        if (isPrepare && answered.promise().equals(ownBallot)) {
-            // The prepare lost only to a state with the same timestamp. Other clients now wait for this round, so
-            // prepare again at once.
-            mayPrepare = true;
-        } else if (!answered.showsOpenRound() && (wasFurtherStep || ended.mayBeOutdated())) {
-            mayPrepare = !contention.isContended(out);
-        } else if (!ended.mayBeOutdated()) {
+        if (ended instanceof Stage.Preparing prepare) {
+            onPrepareLost(prepare, answered, out);
+        } else if (ended instanceof Stage.Accepting accept) {
+            onAcceptLost(accept, answered, out);
+        } else {
+            onOutdated(out);
+        }
+    }
+
+    private void onPrepareLost(final Stage.Preparing ended, final PhaseResult.Answered answered, final KeyEffects out) {
+        if (answered.promise().equals(ownBallot)) {
+            // It has lost only to a state. Other clients now wait for this round, so prepare again at once.
+            stage = Stage.Ready.CLEARED;
+        } else if (ended.after() == Stage.Ready.CLEARED) {
             contention.onRivals(1, out);
             backOff(out);
-        } else if (isPrepare) {
+        } else if (answered.showsOpenRound()) {
             contention.onRivals(1, out);
         } else {
-            mayPrepare = !contention.isContended(out);
+            onOutdated(out);
         }
+    }
+
+    private void onAcceptLost(final Stage.Accepting ended, final PhaseResult.Answered answered, final KeyEffects out) {
+        final boolean wasFurtherStep = !ended.from().step().equals(ownBallot);
+        if (wasFurtherStep) {
+            contention.onOthersTurn();
+        }
+        if (ended.wasIdle() || (wasFurtherStep && !answered.showsOpenRound())) {
+            onOutdated(out);
+        } else {
+            contention.onRivals(1, out);
+            backOff(out);
+        }
+    }
+
+    /** The ballot was too low, which does not show that another client is at work. */
+    private void onOutdated(final KeyEffects out) {
+        stage = contention.isContended(out) ? Stage.Ready.CHOOSING : Stage.Ready.CLEARED;
     }
 
     /**
@@ -456,15 +451,15 @@ public final class Proposer implements KeyMachine {
     }
 
     /** Operations that are in doubt continue while that may help. The others fail, as plain operations would. */
-    private void onFailed(final ActivePhase ended, final PhaseResult.Failed failed, final KeyEffects out) {
+    private void onFailed(final Stage.Active ended, final PhaseResult.Failed failed, final KeyEffects out) {
         if (isLastReadAmongRivals(ended, out)) {
             // The read had too little time, so its error would wrongly blame the replicas. The deadline fails the
             // operations instead.
             return;
         }
         lastError = failed.error();
-        if (ended.attempt() != null && !failed.mayBeStored()) {
-            final Version withdrawn = ended.attempt().version();
+        if (ended instanceof Stage.Proposing proposed && !failed.mayBeStored()) {
+            final Version withdrawn = proposed.attempt().version();
             open.removeIf(attempt -> attempt.version().equals(withdrawn));
             ended.proposals().forEach(proposal -> proposal.removeAttempt(withdrawn));
         }
@@ -477,17 +472,16 @@ public final class Proposer implements KeyMachine {
         pause(out);
     }
 
-    private boolean isLastReadAmongRivals(final ActivePhase ended, final KeyEffects out) {
-        return ended.phase().onlyReads()
+    private boolean isLastReadAmongRivals(final Stage.Active ended, final KeyEffects out) {
+        return ended instanceof Stage.Reading
                 && out.nowNs() - ended.deadlineNs() >= 0
                 && contention.isTooLate(ended.proposals().get(0), out);
     }
 
     private void pause(final KeyEffects out) {
-        isPaused = !isIdle();
-        if (isPaused) {
-            final Proposal pressing = mostPressing();
-            pausedUntilNs = out.nowNs() + contention.pauseNs(pressing, isHurried(pressing), out);
+        if (!isIdle()) {
+            final Proposal urgent = mostUrgent();
+            stage = new Stage.Paused(out.nowNs() + contention.pauseNs(urgent, needsShortBackoff(urgent), out));
         }
     }
 
@@ -495,16 +489,16 @@ public final class Proposer implements KeyMachine {
      * Whether its pauses stay short. A claim that paused for long could miss its rival's whole turn, and then win too. It needs
      * only a read to learn that it has lost. So does a waiter whose join may have been adopted: it would miss its own turn.
      */
-    private boolean isHurried(final Proposal proposal) {
+    private boolean needsShortBackoff(final Proposal proposal) {
         final boolean needsItsFate = proposal.change.kind() == Change.Kind.CLAIMING
                 || (proposal.isRepeatable() && !proposal.attempts.isEmpty());
         return proposal.isUrgent() || (needsItsFate && lastError == null);
     }
 
-    /** An operation in a hurry, or else the oldest. */
-    private Proposal mostPressing() {
+    /** An operation that needs a short backoff, or else the oldest. */
+    private Proposal mostUrgent() {
         for (Proposal proposal = waiting.first(); proposal != null; proposal = proposal.next()) {
-            if (isHurried(proposal)) {
+            if (needsShortBackoff(proposal)) {
                 return proposal;
             }
         }
@@ -544,7 +538,7 @@ public final class Proposer implements KeyMachine {
      * informative.
      */
     private boolean endsWithPhase(final long deadlineNs) {
-        return active != null && active.deadlineNs() - deadlineNs <= 0;
+        return stage instanceof Stage.Active active && active.deadlineNs() - deadlineNs <= 0;
     }
 
     private static long lastDeadlineNs(final List<Proposal> proposals) {
@@ -575,10 +569,8 @@ public final class Proposer implements KeyMachine {
     }
 
     private void endRound() {
-        active = null;
+        stage = Stage.Ready.CHOOSING;
         lastError = null;
-        isPaused = false;
-        mayPrepare = false;
     }
 
     @Override
@@ -589,7 +581,7 @@ public final class Proposer implements KeyMachine {
         otherRound.clear();
         base = null;
         claim = null;
-        takesTurns = false;
+
         outbidTimestamp = 0;
         ownBallot = Version.NONE;
     }
@@ -616,7 +608,7 @@ public final class Proposer implements KeyMachine {
 
     /** Whether it knows something that its next round needs: a base, a claim, or that the key has other writers. */
     public boolean isWorthKeeping(final KeyEffects out) {
-        return base != null || claim != null || takesTurns || contention.isContended(out);
+        return base != null || claim != null || contention.takesTurns() || contention.isContended(out);
     }
 
     /** The size of the value that it keeps for its next round, in bytes. */

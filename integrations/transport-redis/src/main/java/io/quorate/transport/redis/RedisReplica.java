@@ -246,7 +246,7 @@ final class RedisReplica implements ReplicaConnection {
                         ServerChecks.warning(marker.requireStore(), info),
                         new Session(
                                 connection,
-                                new LargeLane(dialBeside(connection)),
+                                new LargeConnection(dialBeside(connection)),
                                 transport.options(),
                                 witness,
                                 keyPrefix,

@@ -38,7 +38,7 @@ final class Session {
             "keys are moving to the members of a new ring: if nobody is writing that ring, write it again";
 
     private final RedisConnection connection;
-    private final LargeLane large;
+    private final LargeConnection large;
     private final Witness witness;
     private final String keyPrefix;
     private final byte[] keyPrefixBytes;
@@ -53,7 +53,7 @@ final class Session {
 
     Session(
             final RedisConnection connection,
-            final LargeLane large,
+            final LargeConnection large,
             final RedisTransportOptions options,
             final Witness witness,
             final String keyPrefix,
@@ -78,11 +78,11 @@ final class Session {
 
     /** The connection for a command of this size. */
     RedisConnection connection(final int bytes) {
-        final RedisConnection lane = bytes > LARGE_BYTES ? large.connection() : null;
-        return lane == null ? connection : lane;
+        final RedisConnection second = bytes > LARGE_BYTES ? large.connection() : null;
+        return second == null ? connection : second;
     }
 
-    LargeLane large() {
+    LargeConnection large() {
         return large;
     }
 

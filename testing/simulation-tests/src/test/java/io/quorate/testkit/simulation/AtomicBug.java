@@ -88,8 +88,11 @@ enum AtomicBug {
             in(
                     "Proposer",
                     "outbidTimestamp = answered.outbidTimestamp();",
-                    "outbidTimestamp = answered.outbidTimestamp(); base = ended.from();"),
-            in("Proposer", "lastError = failed.error();", "lastError = failed.error(); base = ended.from();")),
+                    "outbidTimestamp = answered.outbidTimestamp(); base = ended instanceof Stage.Accepting a ? a.from() : null;"),
+            in(
+                    "Proposer",
+                    "lastError = failed.error();",
+                    "lastError = failed.error(); base = ended instanceof Stage.Accepting a ? a.from() : null;")),
     STEP_SHARED_BY_COMBINED_CHANGES(
             0, in("Attempt", "entry, next, latestMs", "entry, Ballots.nextStep(base.step()), latestMs")),
 
@@ -99,17 +102,14 @@ enum AtomicBug {
             "shouldKeepTheLineageAndSpareTheTombstonesStepWhenAClaimIsReleased",
             in(
                     "Proposer",
-                    "new ActivePhase(Phase.accept(attempt.version(), attempt.state().encode())",
-                    "new ActivePhase(Phase.accept(attempt.version(), null)")),
+                    "attempt.accept(), new Stage.Releasing",
+                    "Phase.accept(attempt.version(), null), new Stage.Releasing")),
     RELEASE_AT_THE_TOMBSTONES_STEP(
             "shouldKeepTheLineageAndSpareTheTombstonesStepWhenAClaimIsReleased",
             in("OwnClaim", "AtomicStates.afterExpiry(chosen.step())", "chosen.step()")),
     LOST_RELEASE_COUNTS(
             597,
-            in(
-                    "Proposer",
-                    "if (!answered.isWon())",
-                    "if (!answered.isWon() && (ended.attempt() == null || ended.from() != null))")),
+            in("Proposer", "if (!answered.isWon())", "if (!answered.isWon() && !(ended instanceof Stage.Releasing))")),
     RELEASE_NEVER_IN_DOUBT(407, in("Proposer", "release.addAttempt(attempt.version());", "")),
     RELEASE_OF_ANY_VALUE(
             "shouldNotSkipTheTombstonesStepWhenAReleaseLeavesTheValue",
@@ -148,7 +148,7 @@ enum AtomicBug {
             105,
             in(
                     "Proposer",
-                    "takesTurns |= wasFurtherStep;",
+                    "contention.onOthersTurn();",
                     "if (wasFurtherStep && !answered.showsOpenRound()) { open.clear(); }")),
 
     // Stores.

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * After {@code Mailbox.beginUserCode}, the watchdog may hand the atomic keys to another thread. A lane that read its key
+ * After {@code Mailbox.beginUserCode}, the watchdog may hand the atomic keys to another thread. A driver that read its key
  * only then could send a state to another key. No test can stop a thread in so short a window, so this reads the bytecode.
  */
 class EvictionRuleTest {
@@ -29,7 +29,7 @@ class EvictionRuleTest {
                 .getCallsOfSelf();
 
         assertTrue(begins.stream()
-                .anyMatch(begin -> begin.getOriginOwner().getSimpleName().equals("Lane")));
+                .anyMatch(begin -> begin.getOriginOwner().getSimpleName().equals("KeyDriver")));
         assertEquals(
                 List.of(),
                 begins.stream().flatMap(EvictionRuleTest::changingFieldsAfter).toList());

@@ -35,8 +35,8 @@ public final class NodeConnections implements ReplicaConnection {
 
     private final NodeDescriptor node;
     private final ReplicaListener listener;
-    private final Lane[] lanes;
-    private volatile Lane primary;
+    private final LoopConnection[] byLoop;
+    private volatile LoopConnection primary;
 
     /** Whether the primary connection has yet to show that it leads to {@link #knownStore}. */
     private volatile boolean isTakingOver;
@@ -64,18 +64,19 @@ public final class NodeConnections implements ReplicaConnection {
             final BiFunction<EventLoop, ReplicaListener, DirectConnection> open) {
         this.node = node;
         this.listener = new SafeListener(listener);
-        this.lanes =
-                loops.stream().map(loop -> new Lane(this, loop, listener, open)).toArray(Lane[]::new);
-        this.primary = lanes[loops.indexOf(home)];
+        this.byLoop = loops.stream()
+                .map(loop -> new LoopConnection(this, loop, listener, open))
+                .toArray(LoopConnection[]::new);
+        this.primary = byLoop[loops.indexOf(home)];
     }
 
     @Override
     public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
-        final Lane first = freePrimary();
+        final LoopConnection first = freePrimary();
         if (isTakingOver || first != primary) {
             return isClosing || first.loop.isStopping() ? CLOSED : isToldConnected ? BACK_PRESSURED : NOT_CONNECTED;
         }
-        final Lane own = own();
+        final LoopConnection own = own();
         if (own != null && own != first) {
             if (request.kind() != ReplicaRequest.RING_STATE && own.isReadyBeside(first.connection.link())) {
                 return own.connection.send(correlationId, request, deadlineNs);
@@ -87,23 +88,23 @@ public final class NodeConnections implements ReplicaConnection {
 
     @Override
     public void flush() {
-        final Lane own = own();
+        final LoopConnection own = own();
         if (own == null) {
             primary.connection.flush();
             return;
         }
         own.connection.flush();
-        final Lane other = own.unflushed;
+        final LoopConnection other = own.unflushed;
         if (other != null) {
             own.unflushed = null;
             other.connection.flush();
         }
     }
 
-    private @Nullable Lane own() {
-        for (final Lane lane : lanes) {
-            if (lane.loop.ownership().isMine()) {
-                return lane;
+    private @Nullable LoopConnection own() {
+        for (final LoopConnection ofLoop : byLoop) {
+            if (ofLoop.loop.ownership().isMine()) {
+                return ofLoop;
             }
         }
         return null;
@@ -133,19 +134,19 @@ public final class NodeConnections implements ReplicaConnection {
 
     @Override
     public boolean wasHeardWithin(final long periodNs) {
-        final Lane own = own();
+        final LoopConnection own = own();
         return primary.connection.wasHeardWithin(periodNs) || (own != null && own.connection.wasHeardWithin(periodNs));
     }
 
     @Override
     public void close() {
-        final Lane first = freePrimary();
+        final LoopConnection first = freePrimary();
         synchronized (this) {
             isClosing = true;
         }
-        for (final Lane lane : lanes) {
-            if (lane != first) {
-                lane.connection.close();
+        for (final LoopConnection ofLoop : byLoop) {
+            if (ofLoop != first) {
+                ofLoop.connection.close();
             }
         }
         first.connection.close();
@@ -153,18 +154,18 @@ public final class NodeConnections implements ReplicaConnection {
 
     // ---- the primary role
 
-    Lane primary() {
+    LoopConnection primary() {
         return primary;
     }
 
-    /** The primary lane, which is stuck only if all are. */
-    private Lane freePrimary() {
-        final Lane first = primary;
+    /** The primary connection, which is stuck only if all are. */
+    private LoopConnection freePrimary() {
+        final LoopConnection first = primary;
         return first.isStuck() ? moveFrom(first) : first;
     }
 
-    private Lane moveFrom(final Lane stuck) {
-        final Lane next;
+    private LoopConnection moveFrom(final LoopConnection stuck) {
+        final LoopConnection next;
         synchronized (this) {
             next = successor();
             if (next == null || next == stuck || primary != stuck || isClosing || next.loop.isStopping()) {
@@ -191,82 +192,82 @@ public final class NodeConnections implements ReplicaConnection {
     }
 
     /** On a loop that has returned: its checked connection is better than one that is still being dialled. */
-    void takeRoleBack(final Lane lane) {
-        final Lane other;
+    void takeRoleBack(final LoopConnection ofLoop) {
+        final LoopConnection other;
         synchronized (this) {
-            if (!isTakingOver || isClosing || !leadsToKnownStore(lane)) {
+            if (!isTakingOver || isClosing || !leadsToKnownStore(ofLoop)) {
                 return;
             }
-            lane.loop.ownership().markStuck(false);
+            ofLoop.loop.ownership().markStuck(false);
             other = primary;
-            primary = lane;
+            primary = ofLoop;
             isTakingOver = false;
         }
         other.loop.offer(other::stepDown);
     }
 
-    /** A free lane, if possible one that needs no dial. */
-    private @Nullable Lane successor() {
-        Lane best = null;
-        for (final Lane lane : lanes) {
-            if (!lane.isStuck() && (best == null || lane.connection.store() != null)) {
-                best = lane;
+    /** A free connection, if possible one that needs no dial. */
+    private @Nullable LoopConnection successor() {
+        LoopConnection best = null;
+        for (final LoopConnection ofLoop : byLoop) {
+            if (!ofLoop.isStuck() && (best == null || ofLoop.connection.store() != null)) {
+                best = ofLoop;
             }
         }
         return best;
     }
 
-    private boolean leadsToKnownStore(final Lane lane) {
-        return isToldConnected && knownStore != null && knownStore.equals(lane.connection.store());
+    private boolean leadsToKnownStore(final LoopConnection ofLoop) {
+        return isToldConnected && knownStore != null && knownStore.equals(ofLoop.connection.store());
     }
 
-    /** On the loop of a lane. A listener that waits for a dial or a ring sends nothing, so sweeps have to look too. */
-    void avoidStuckLoops(final Lane caller) {
+    /** On the loop of a connection. A listener that waits for a dial or a ring sends nothing, so sweeps have to look too. */
+    void avoidStuckLoops(final LoopConnection caller) {
         if (!wasDialled || freePrimary() != caller) {
             return;
         }
         takeOver(caller);
-        for (final Lane lane : lanes) {
-            if (lane != caller && lane.isStuck()) {
-                lane.relieve();
+        for (final LoopConnection ofLoop : byLoop) {
+            if (ofLoop != caller && ofLoop.isStuck()) {
+                ofLoop.relieve();
             }
         }
     }
 
-    /** On the loop of a lane: if it is taking the primary role over, takes the next step. */
-    void takeOver(final Lane lane) {
+    /** On the loop of a connection: if it is taking the primary role over, takes the next step. */
+    void takeOver(final LoopConnection ofLoop) {
         if (isTakingOver) {
-            nextStep(lane).run();
+            nextStep(ofLoop).run();
         }
     }
 
-    private synchronized Runnable nextStep(final Lane lane) {
-        if (lane != primary || !isTakingOver) {
+    private synchronized Runnable nextStep(final LoopConnection ofLoop) {
+        if (ofLoop != primary || !isTakingOver) {
             return () -> {};
         }
-        if (leadsToKnownStore(lane)) {
+        if (leadsToKnownStore(ofLoop)) {
             isTakingOver = false;
             return () -> {};
         }
-        if (lane.connection.link() == null) {
-            return isToldConnected || isDialling ? lane.connection::connect : () -> {};
+        if (ofLoop.connection.link() == null) {
+            return isToldConnected || isDialling ? ofLoop.connection::connect : () -> {};
         }
-        if (isToldConnected && knownStore != null && lane.connection.store() == null) {
-            return lane::probe;
+        if (isToldConnected && knownStore != null && ofLoop.connection.store() == null) {
+            return ofLoop::probe;
         }
         return () -> {
             if (isToldConnected) {
-                tell(lane, ReplicaListener.DISCONNECTED, MOVED);
+                tell(ofLoop, ReplicaListener.DISCONNECTED, MOVED);
             }
-            tell(lane, ReplicaListener.CONNECTED, null);
+            tell(ofLoop, ReplicaListener.CONNECTED, null);
         };
     }
 
-    /** On the loop of a lane. */
-    void onState(final Lane lane, final int state, final @Nullable String detail) {
+    /** On the loop of a connection. */
+    void onState(final LoopConnection ofLoop, final int state, final @Nullable String detail) {
         synchronized (this) {
-            // Under the lock, or a lane that is just getting the role could lose its link unnoticed.
-            if (lane != primary) {
+            // Under the lock, or a connection that is just getting the role could lose its link unnoticed.
+            if (ofLoop != primary) {
                 return;
             }
         }
@@ -274,25 +275,25 @@ public final class NodeConnections implements ReplicaConnection {
             hangUpStuckLinks();
         }
         if (state == ReplicaListener.CONNECTED && isTakingOver) {
-            takeOver(lane);
+            takeOver(ofLoop);
         } else {
-            tell(lane, state, detail);
+            tell(ofLoop, state, detail);
         }
     }
 
     /** A full node may have no place for the primary connection but that of one which nobody reads. */
     private void hangUpStuckLinks() {
-        for (final Lane lane : lanes) {
-            final Link link = lane.connection.link();
-            if (link != null && lane.isStuck()) {
+        for (final LoopConnection ofLoop : byLoop) {
+            final Link link = ofLoop.connection.link();
+            if (link != null && ofLoop.isStuck()) {
                 link.hangUp();
             }
         }
     }
 
-    private void tell(final Lane lane, final int state, final @Nullable String detail) {
+    private void tell(final LoopConnection ofLoop, final int state, final @Nullable String detail) {
         synchronized (this) {
-            if (lane != primary || isToldClosed) {
+            if (ofLoop != primary || isToldClosed) {
                 return;
             }
             isToldConnected = state == ReplicaListener.CONNECTED;
@@ -304,14 +305,14 @@ public final class NodeConnections implements ReplicaConnection {
         }
         listener.onState(node, state, detail);
         isTelling = false;
-        if (lane != primary) {
+        if (ofLoop != primary) {
             tellAgain();
         }
     }
 
     /** The role has moved during a callback, so the listener may have taken an older state last. */
     private void tellAgain() {
-        final Lane first;
+        final LoopConnection first;
         synchronized (this) {
             first = primary;
             knownStore = null;

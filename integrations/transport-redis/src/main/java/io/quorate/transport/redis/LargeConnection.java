@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> {@link #connection} on any, the rest on the event loop that both connections share.
  */
-final class LargeLane implements RedisListener {
+final class LargeConnection implements RedisListener {
     private final Consumer<RedisListener> dial;
     private final AtomicBoolean wanted = new AtomicBoolean();
     private volatile @Nullable RedisConnection connection;
@@ -22,11 +22,11 @@ final class LargeLane implements RedisListener {
     private boolean over;
 
     /**
-     * Creates a lane without a connection.
+     * Creates it without a socket.
      *
      * @param dial connects, and tells the listener
      */
-    LargeLane(final Consumer<RedisListener> dial) {
+    LargeConnection(final Consumer<RedisListener> dial) {
         this.dial = dial;
     }
 
@@ -40,7 +40,7 @@ final class LargeLane implements RedisListener {
         return current;
     }
 
-    /** Ends the lane for good. Its commands end before the task runs. */
+    /** Ends it for good. Its commands end before the task runs. */
     void end(final RedisFailure failure, final String cause, final Runnable then) {
         final RedisConnection current = connection;
         over = true;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> The owner of its loop, unless a method says otherwise.
  */
-final class Lane implements ReplicaListener, FrameListener, Role {
+final class LoopConnection implements ReplicaListener, FrameListener, Role {
     private static final long RETRY_GAP_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long PROBE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -32,9 +32,9 @@ final class Lane implements ReplicaListener, FrameListener, Role {
     final EventLoop loop;
     final DirectConnection connection;
 
-    /** The other lane through which this loop has sent since its last flush. */
+    /** The other connection through which this loop has sent since its last flush. */
     @Nullable
-    Lane unflushed;
+    LoopConnection unflushed;
 
     private final NodeConnections all;
     private final ReplicaListener listener;
@@ -45,7 +45,7 @@ final class Lane implements ReplicaListener, FrameListener, Role {
     /** Until then, silence and lost sockets are the fault of this loop, which was seen stuck. */
     private volatile long atFaultUntilNs = nextDialNs;
 
-    Lane(
+    LoopConnection(
             final NodeConnections all,
             final EventLoop loop,
             final ReplicaListener listener,
@@ -143,7 +143,7 @@ final class Lane implements ReplicaListener, FrameListener, Role {
 
     @Override
     public void pingPrimary() {
-        final Lane primary = all.primary();
+        final LoopConnection primary = all.primary();
         final Link link = primary.connection.link();
         if (link != null) {
             primary.loop.offer(link::ping);

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Confined to the {@link Mailbox}.
  */
-final class Lane extends Chain.Link<Lane> implements KeyEffects {
+final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
 
     private final KeyMachine machine;
-    private final Lanes lanes;
+    private final KeyDrivers drivers;
     private byte[] key = {};
     private Timers.@Nullable Timer timer;
 
@@ -45,11 +45,11 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
     @Nullable
     UserChange lastFunction;
 
-    /** Whether this lane is queued in {@link Lanes} to proceed. */
+    /** Whether this driver is queued in {@link KeyDrivers} to proceed. */
     boolean isDue;
 
-    /** Its name among the {@link WriterLanes}; null for a get. */
-    WriterLanes.@Nullable Key name;
+    /** Its name among the {@link WriteDrivers}; null for a get. */
+    WriteDrivers.@Nullable Key name;
 
     /** Carries the result of a phase into the mailbox. */
     private final class OpenPhase implements PhaseStart.Listener, Runnable {
@@ -67,7 +67,7 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
         @Override
         public void onEnd(final PhaseResult ended) {
             result = isRepeat ? ofRepeat(ended) : ended;
-            lanes.mailbox.post(this);
+            drivers.mailbox.post(this);
         }
 
         @Override
@@ -78,9 +78,9 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
         }
     }
 
-    Lane(final KeyMachine machine, final Lanes lanes) {
+    KeyDriver(final KeyMachine machine, final KeyDrivers drivers) {
         this.machine = machine;
-        this.lanes = lanes;
+        this.drivers = drivers;
     }
 
     void serve(final byte[] newKey) {
@@ -100,7 +100,7 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
             failOverdue();
         }
         if (!awaitsFunction()) {
-            guard(Lane::step);
+            guard(KeyDriver::step);
         }
         if (machine.isIdle()) {
             endPhase();
@@ -135,24 +135,24 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
     /** Whether its phase is with a stuck thread. To start it once more is as safe as any retry of its requests. */
     boolean needsRepeat() {
         return openPhase != null
-                && (isStarting || (lanes.phases.isWorthRepeating(phaseId) && nowNs() - openPhase.deadlineNs < 0));
+                && (isStarting || (drivers.phases.isWorthRepeating(phaseId) && nowNs() - openPhase.deadlineNs < 0));
     }
 
     /** Ends an operation from outside. */
     void abandon(final AtomicCall call, final QuorateException cause) {
         machine.drop(call);
-        lanes.answers.fail(call, cause);
-        lanes.due(this);
+        drivers.answers.fail(call, cause);
+        drivers.due(this);
     }
 
     /** No operation may be left without a phase or a timer, whatever has gone wrong. */
-    private void guard(final Consumer<Lane> event) {
+    private void guard(final Consumer<KeyDriver> event) {
         try {
             event.accept(this);
         } catch (final Mailbox.Evicted evicted) {
             throw evicted;
         } catch (final StepAborted aborted) {
-            lanes.due(this);
+            drivers.due(this);
         } catch (final Throwable fault) {
             untaken = null;
             for (final Proposal proposal : machine.waiting()) {
@@ -169,18 +169,18 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
     private void start(final OpenPhase next) {
         endPhase();
 
-        lanes.metrics.increment(Counter.ATOMIC_PHASES);
+        drivers.metrics.increment(Counter.ATOMIC_PHASES);
         openPhase = next;
         isStarting = true;
-        // Read before an eviction can happen, after which the lane may serve another key.
+        // Read before an eviction can happen, after which the driver may serve another key.
         final byte[] ownKey = key;
         // A transport that answers at once makes this call the listener.
-        final long userCode = lanes.mailbox.beginUserCode();
+        final long userCode = drivers.mailbox.beginUserCode();
         final long id;
         try {
-            id = lanes.phases.begin(ownKey, next.phase, next.deadlineNs, next);
+            id = drivers.phases.begin(ownKey, next.phase, next.deadlineNs, next);
         } finally {
-            lanes.mailbox.endUserCode(userCode);
+            drivers.mailbox.endUserCode(userCode);
         }
         phaseId = id;
         isStarting = false;
@@ -194,10 +194,10 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
     private void onResult(final PhaseResult result) {
         phaseId = Engine.NO_OPERATION;
         openPhase = null;
-        lanes.learn(result);
-        lanes.due(this);
+        drivers.learn(result);
+        drivers.due(this);
         untaken = result;
-        guard(Lane::passResult);
+        guard(KeyDriver::passResult);
     }
 
     private void passResult() {
@@ -210,7 +210,7 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
     private void endPhase() {
         openPhase = null;
         untaken = null;
-        lanes.phases.cancel(phaseId);
+        drivers.phases.cancel(phaseId);
         phaseId = Engine.NO_OPERATION;
     }
 
@@ -218,72 +218,72 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
     public void wakeAt(final long atNs) {
         if (timer == null || atNs - timer.atNs < 0) {
             endTimer();
-            timer = lanes.mailbox.schedule(atNs, () -> {
+            timer = drivers.mailbox.schedule(atNs, () -> {
                 timer = null;
-                lanes.due(this);
+                drivers.due(this);
             });
         }
     }
 
     private void endTimer() {
-        lanes.mailbox.cancel(timer);
+        drivers.mailbox.cancel(timer);
         timer = null;
     }
 
     @Override
     public Version newBallot(final long aboveTimestamp) {
-        return lanes.ballots.next(aboveTimestamp);
+        return drivers.ballots.next(aboveTimestamp);
     }
 
     @Override
     public boolean isCurrentWriter(final Version ballot) {
-        return lanes.ballots.isCurrentWriter(ballot);
+        return drivers.ballots.isCurrentWriter(ballot);
     }
 
     @Override
     public long nowNs() {
-        return lanes.env.nowNs();
+        return drivers.env.nowNs();
     }
 
     @Override
     public long wallMs() {
-        return lanes.env.wallMs();
+        return drivers.env.wallMs();
     }
 
     @Override
     public long random() {
-        return lanes.env.random();
+        return drivers.env.random();
     }
 
     @Override
     public long roundTripNs() {
-        return machine instanceof Reader ? lanes.readRoundTripNs() : lanes.writeRoundTripNs();
+        return machine instanceof Reader ? drivers.readRoundTripNs() : drivers.writeRoundTripNs();
     }
 
     @Override
     public void succeed(final Proposal proposal, final Verdict verdict) {
-        lanes.present.set(key, verdict.after() != null);
-        lanes.answers.succeed((AtomicCall) proposal, verdict);
+        drivers.present.set(key, verdict.after() != null);
+        drivers.answers.succeed((AtomicCall) proposal, verdict);
     }
 
     @Override
     public void fail(final Proposal proposal, final Reason reason, final @Nullable QuorateException error) {
         final AtomicCall call = (AtomicCall) proposal;
-        lanes.answers.fail(call, AtomicErrors.causeOf(call, reason, error, nowNs()));
+        drivers.answers.fail(call, AtomicErrors.causeOf(call, reason, error, nowNs()));
     }
 
     @Override
     public void propose(final Proposal get) {
-        lanes.propose((AtomicCall) get);
+        drivers.propose((AtomicCall) get);
     }
 
     @Override
     public void read(final Proposal get) {
-        lanes.start((AtomicCall) get);
+        drivers.start((AtomicCall) get);
     }
 
     @Override
     public boolean hadValue() {
-        return lanes.present.contains(key);
+        return drivers.present.contains(key);
     }
 }

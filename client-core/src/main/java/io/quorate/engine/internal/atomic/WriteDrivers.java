@@ -10,12 +10,12 @@ import org.agrona.collections.Object2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the lane that writes a key. It also keeps those of recently written keys, because their next round needs no prepare,
+ * Finds the driver that writes a key. It also keeps those of recently written keys, because their next round needs no prepare,
  * or must mind rivals.
  *
  * <p><b>Threads.</b> Confined to the {@link Mailbox}.
  */
-final class WriterLanes {
+final class WriteDrivers {
     private static final int MAX_KEPT_KEYS = 16_384;
     private static final long MAX_KEPT_BYTES = 16 << 20;
 
@@ -34,13 +34,13 @@ final class WriterLanes {
     }
 
     private final LongSupplier random;
-    private final LanePool pool;
+    private final DriverPool pool;
 
     /** Never iterated, so that nothing depends on the secret. */
-    private final Object2ObjectHashMap<Key, Lane> byKey = new Object2ObjectHashMap<>();
+    private final Object2ObjectHashMap<Key, KeyDriver> byKey = new Object2ObjectHashMap<>();
 
-    /** Idle lanes, the least recently used first. */
-    private final Chain<Lane> kept = new Chain<>();
+    /** Idle drivers, the least recently used first. */
+    private final Chain<KeyDriver> kept = new Chain<>();
 
     private @Nullable KeyHash hash;
     private long keptBytes;
@@ -48,13 +48,13 @@ final class WriterLanes {
     /** As in {@link Timers}. */
     private boolean hasFailedPut;
 
-    WriterLanes(final LongSupplier random, final LanePool pool) {
+    WriteDrivers(final LongSupplier random, final DriverPool pool) {
         this.random = random;
         this.pool = pool;
     }
 
-    /** Finds or makes a key's lane. It stays until {@link #retire}. */
-    Lane take(final byte[] key) {
+    /** Finds or makes a key's driver. It stays until {@link #retire}. */
+    KeyDriver take(final byte[] key) {
         if (hash == null) {
             hash = KeyHash.keyed(ByteBuffer.allocate(KeyHash.KEY_BYTES)
                     .putLong(random.getAsLong())
@@ -62,23 +62,23 @@ final class WriterLanes {
                     .array());
         }
         final Key name = new Key(key, (int) hash.hash(key, 0, key.length));
-        Lane lane = byKey.get(name);
-        if (lane == null) {
-            lane = pool.take(key);
-            lane.name = name;
+        KeyDriver driver = byKey.get(name);
+        if (driver == null) {
+            driver = pool.take(key);
+            driver.name = name;
             if (hasFailedPut) {
                 byKey.compact();
             }
             hasFailedPut = true;
-            byKey.put(name, lane);
+            byKey.put(name, driver);
             hasFailedPut = false;
-        } else if (kept.remove(lane)) {
-            keptBytes -= bytesOf(lane);
+        } else if (kept.remove(driver)) {
+            keptBytes -= bytesOf(driver);
         }
-        return lane;
+        return driver;
     }
 
-    void retire(final Lane idle) {
+    void retire(final KeyDriver idle) {
         if (!((Proposer) idle.machine()).isWorthKeeping(idle)) {
             forget(idle);
             return;
@@ -86,19 +86,19 @@ final class WriterLanes {
         kept.add(idle);
         keptBytes += bytesOf(idle);
         while (kept.size() > MAX_KEPT_KEYS || keptBytes > MAX_KEPT_BYTES) {
-            final Lane oldest = kept.first();
+            final KeyDriver oldest = kept.first();
             kept.remove(oldest);
             keptBytes -= bytesOf(oldest);
             forget(oldest);
         }
     }
 
-    private void forget(final Lane idle) {
+    private void forget(final KeyDriver idle) {
         byKey.remove(idle.name);
         pool.giveBack(idle);
     }
 
-    private static long bytesOf(final Lane lane) {
-        return (long) lane.key().length + ((Proposer) lane.machine()).keptBytes();
+    private static long bytesOf(final KeyDriver driver) {
+        return (long) driver.key().length + ((Proposer) driver.machine()).keptBytes();
     }
 }

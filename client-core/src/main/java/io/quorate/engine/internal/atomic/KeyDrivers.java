@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Confined to its {@link Mailbox}.
  */
-final class Lanes {
+final class KeyDrivers {
 
     final Env env;
     final Mailbox mailbox;
@@ -40,14 +40,14 @@ final class Lanes {
 
     private final RoundTrip writes = new RoundTrip();
     private final Shards shards;
-    private final WriterLanes writers;
-    private final LanePool readers = new LanePool(() -> new Lane(new Reader(), this));
-    private final Chain<Lane> busy = new Chain<>();
-    private final Queue<Lane> due = new ArrayDeque<>();
+    private final WriteDrivers writers;
+    private final DriverPool readers = new DriverPool(() -> new KeyDriver(new Reader(), this));
+    private final Chain<KeyDriver> busy = new Chain<>();
+    private final Queue<KeyDriver> due = new ArrayDeque<>();
 
     private boolean isClosed;
 
-    Lanes(
+    KeyDrivers(
             final Env env,
             final PhaseStart phases,
             final BallotSource ballots,
@@ -63,7 +63,7 @@ final class Lanes {
         this.mailbox = new Mailbox(env, this::proceed, onFault);
         this.answers = newAnswers.apply(mailbox);
         this.backlog = new Backlog(env, mailbox, answers);
-        this.writers = new WriterLanes(env::random, new LanePool(() -> new Lane(new Proposer(), this)));
+        this.writers = new WriteDrivers(env::random, new DriverPool(() -> new KeyDriver(new Proposer(), this)));
     }
 
     void begin(final AtomicCall call) {
@@ -81,9 +81,9 @@ final class Lanes {
     }
 
     /**
-     * The next lane to proceed, or null. If none is due, first starts calls from the backlog while there is capacity.
+     * The next driver to proceed, or null. If none is due, first starts calls from the backlog while there is capacity.
      */
-    private @Nullable Lane nextDue() {
+    private @Nullable KeyDriver nextDue() {
         if (due.isEmpty()) {
             while (!backlog.isEmpty() && hasCapacity()) {
                 final AtomicCall call = backlog.take();
@@ -105,20 +105,20 @@ final class Lanes {
         assign(get, writers.take(get.key));
     }
 
-    private void assign(final AtomicCall call, final Lane lane) {
-        if (!busy.contains(lane)) {
-            busy.add(lane);
+    private void assign(final AtomicCall call, final KeyDriver driver) {
+        if (!busy.contains(driver)) {
+            busy.add(driver);
         }
-        lane.machine().add(call);
-        call.lane = lane;
-        due(lane);
+        driver.machine().add(call);
+        call.driver = driver;
+        due(driver);
     }
 
-    /** Lets a lane proceed once the present series of events has been handled. */
-    void due(final Lane lane) {
-        if (!lane.isDue) {
-            lane.isDue = true;
-            due.add(lane);
+    /** Lets a driver proceed once the present series of events has been handled. */
+    void due(final KeyDriver driver) {
+        if (!driver.isDue) {
+            driver.isDue = true;
+            due.add(driver);
         }
     }
 
@@ -127,11 +127,11 @@ final class Lanes {
         // operations that the burst holds back.
         final boolean hasBurst = due.size() > 1 && !shards.hasLoops() && shards.beginBurst();
         try {
-            for (Lane lane = nextDue(); lane != null; lane = nextDue()) {
-                lane.isDue = false;
-                lane.proceed();
-                if (lane.machine().isIdle() && busy.remove(lane)) {
-                    retire(lane);
+            for (KeyDriver driver = nextDue(); driver != null; driver = nextDue()) {
+                driver.isDue = false;
+                driver.proceed();
+                if (driver.machine().isIdle() && busy.remove(driver)) {
+                    retire(driver);
                 }
             }
         } catch (final Throwable fault) {
@@ -155,16 +155,16 @@ final class Lanes {
         }
     }
 
-    /** Lets every lane proceed, since the evicted worker may have left one amid a step. */
+    /** Lets every driver proceed, since the evicted worker may have left one amid a step. */
     void resumeAfterEviction() {
         busy.toList().forEach(this::due);
     }
 
     void leaveStuckShards() {
-        busy.toList().stream().filter(Lane::needsRepeat).forEach(this::due);
+        busy.toList().stream().filter(KeyDriver::needsRepeat).forEach(this::due);
     }
 
-    private void retire(final Lane idle) {
+    private void retire(final KeyDriver idle) {
         if (idle.machine() instanceof Proposer) {
             writers.retire(idle);
         } else {
@@ -197,9 +197,9 @@ final class Lanes {
             answers.fail(backlog.take(), AtomicErrors.closed());
         }
         mailbox.close();
-        for (final Lane lane : busy.toList()) {
-            for (final Proposal proposal : lane.machine().waiting()) {
-                lane.abandon((AtomicCall) proposal, AtomicErrors.closed());
+        for (final KeyDriver driver : busy.toList()) {
+            for (final Proposal proposal : driver.machine().waiting()) {
+                driver.abandon((AtomicCall) proposal, AtomicErrors.closed());
             }
         }
     }
