@@ -7,7 +7,9 @@ import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.version.Version;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -97,6 +99,26 @@ public final class AsyncAtomicKeys {
     }
 
     /**
+     * Like {@link AtomicKeys#getAll}.
+     *
+     * @param keys text, encoded as UTF-8; duplicates are read once
+     * @return a future of one result or error per key, in the order given
+     */
+    public CompletableFuture<Map<String, KeyResult<AtomicValue>>> getAll(final Collection<String> keys) {
+        return AtomicGets.ofText(calls, keys).start(AtomicGets::toMap);
+    }
+
+    /**
+     * Like {@link AtomicKeys#getAll}, for bytes.
+     *
+     * @param keys bytes
+     * @return a future of one result or error per key, in the order given
+     */
+    public CompletableFuture<List<KeyResult<AtomicValue>>> getAllBytes(final List<byte[]> keys) {
+        return AtomicGets.ofBytes(calls, keys).start(AtomicGets::toList);
+    }
+
+    /**
      * Like {@link AtomicKeys#put(String, String)}.
      *
      * @param key text, encoded as UTF-8
@@ -116,6 +138,52 @@ public final class AsyncAtomicKeys {
      */
     public CompletableFuture<AtomicResult> put(final byte[] key, final byte[] value) {
         return calls.put(key.clone(), value.clone(), UnaryOperator.identity());
+    }
+
+    /**
+     * Like {@link AtomicKeys#set(String, String)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return a future of the value's version
+     */
+    public CompletableFuture<Version> set(final String key, final String value) {
+        return started(() -> calls.set(calls.key(key), calls.value(value)));
+    }
+
+    /**
+     * Like {@link AtomicKeys#set(String, String)}, with a TTL in place of this view's.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @param ttl how long the value lives, 1 ms to 100 years
+     * @return a future of the value's version
+     */
+    public CompletableFuture<Version> set(final String key, final String value, final Duration ttl) {
+        return started(() -> calls.withTtl(ttl).set(calls.key(key), calls.value(value)));
+    }
+
+    /**
+     * Like {@link AtomicKeys#set(String, String)}, for bytes.
+     *
+     * @param key bytes
+     * @param value the new value
+     * @return a future of the value's version
+     */
+    public CompletableFuture<Version> set(final byte[] key, final byte[] value) {
+        return started(() -> calls.set(key.clone(), value.clone()));
+    }
+
+    /**
+     * Like {@link AtomicKeys#set(String, String)}, for bytes, with a TTL in place of this view's.
+     *
+     * @param key bytes
+     * @param value the new value
+     * @param ttl how long the value lives, 1 ms to 100 years
+     * @return a future of the value's version
+     */
+    public CompletableFuture<Version> set(final byte[] key, final byte[] value, final Duration ttl) {
+        return started(() -> calls.withTtl(ttl).set(key.clone(), value.clone()));
     }
 
     /**

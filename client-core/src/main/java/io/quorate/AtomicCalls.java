@@ -148,6 +148,11 @@ record AtomicCalls(
         return change(key, value, condition.apply(Changes.put(value, ttl)));
     }
 
+    CallFuture<Version> set(final byte[] key, final byte[] value) {
+        return begin(key, value, Changes.set(value, ttl), verdict -> Objects.requireNonNull(verdict.after())
+                .version());
+    }
+
     CallFuture<AtomicResult> update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
         Objects.requireNonNull(function, "function");
         return change(key, null, engine().guarded(updateBy(function)));

@@ -30,6 +30,11 @@ record AtomicKeyMap<V>(AtomicKeys keys, MapFormat<V> format) implements AtomicMa
     }
 
     @Override
+    public void set(final String key, final V value) {
+        keys.set(format.key(key), format.encode(value));
+    }
+
+    @Override
     public void delete(final String key) {
         keys.delete(format.key(key));
     }

@@ -9,7 +9,9 @@ import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.version.Version;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p><b>Guarantee.</b> Every operation is linearizable, whatever the client's quorums and consistency level are. It
- * needs a majority of the key's replicas. A change applies at most once. A failed condition is a result, not an
+ * needs a majority of the key's replicas. A change applies at most once. Only {@link #set(String, String)} is weaker. A failed condition is a result, not an
  * exception.
  *
  * <p><b>Errors.</b> An operation that fails with the outcome {@link io.quorate.error.Outcome#NOT_APPLIED} has changed
@@ -124,6 +126,27 @@ public final class AtomicKeys {
     }
 
     /**
+     * Reads many keys, with one round trip for as many as the client's batch concurrency. It is no snapshot: each key is read
+     * at its own instant. The timeout covers the whole call. A failed key does not make it throw.
+     *
+     * @param keys text, encoded as UTF-8; duplicates are read once
+     * @return one result or error per key, in the order given
+     */
+    public Map<String, KeyResult<AtomicValue>> getAll(final Collection<String> keys) {
+        return AtomicGets.ofText(calls, keys).await(blocking, "getAll").toMap();
+    }
+
+    /**
+     * Like {@link #getAll}, for bytes.
+     *
+     * @param keys bytes
+     * @return one result or error per key, in the order given
+     */
+    public List<KeyResult<AtomicValue>> getAllBytes(final List<byte[]> keys) {
+        return AtomicGets.ofBytes(calls, keys).await(blocking, "getAllBytes").toList();
+    }
+
+    /**
      * Writes a value, whatever the key holds.
      *
      * @param key text, encoded as UTF-8
@@ -143,6 +166,57 @@ public final class AtomicKeys {
      */
     public AtomicResult put(final byte[] key, final byte[] value) {
         return await("put", () -> calls.put(key.clone(), value.clone(), UnaryOperator.identity()));
+    }
+
+    /**
+     * Writes a value without learning the previous one, which usually takes one round trip instead of two.
+     *
+     * <p>It is weaker than {@link #put(String, String)} if others change the key at the same time. It may then apply several times
+     * before it returns, though never afterwards, and their changes may end in doubt. A set that is itself in doubt may apply
+     * even after later writes and deletes. To end that, repeat it on the same client until it succeeds. That needs a clock
+     * that was not set back in between.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return the value's version
+     */
+    public Version set(final String key, final String value) {
+        return await("set", () -> calls.set(calls.key(key), calls.value(value)));
+    }
+
+    /**
+     * Like {@link #set(String, String)}, with a TTL in place of this view's.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @param ttl how long the value lives, 1 ms to 100 years
+     * @return the value's version
+     */
+    public Version set(final String key, final String value, final Duration ttl) {
+        return await("set", () -> calls.withTtl(ttl).set(calls.key(key), calls.value(value)));
+    }
+
+    /**
+     * Like {@link #set(String, String)}, for bytes.
+     *
+     * @param key bytes
+     * @param value the new value
+     * @return the value's version
+     */
+    public Version set(final byte[] key, final byte[] value) {
+        return await("set", () -> calls.set(key.clone(), value.clone()));
+    }
+
+    /**
+     * Like {@link #set(String, String)}, for bytes, with a TTL in place of this view's.
+     *
+     * @param key bytes
+     * @param value the new value
+     * @param ttl how long the value lives, 1 ms to 100 years
+     * @return the value's version
+     */
+    public Version set(final byte[] key, final byte[] value, final Duration ttl) {
+        return await("set", () -> calls.withTtl(ttl).set(key.clone(), value.clone()));
     }
 
     /**

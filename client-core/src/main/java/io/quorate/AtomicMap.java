@@ -30,4 +30,14 @@ public interface AtomicMap<V> extends QuorateMap<V> {
      * @throws io.quorate.error.UndecodableValueException if the codec cannot read what is stored, or the new value; nothing is changed
      */
     Optional<V> update(String key, UnaryOperator<@Nullable V> function);
+
+    /**
+     * Stores a value by {@link AtomicKeys#set(String, String)}, which is faster and weaker than a put. This default puts.
+     *
+     * @param key the key
+     * @param value the value
+     */
+    default void set(final String key, final V value) {
+        put(key, value);
+    }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @param <T> {@link GetResult}, {@link PutResult} or {@link DeleteResult}
+ * @param <T> {@link GetResult}, {@link PutResult}, {@link DeleteResult} or {@link AtomicValue}
  * @param result the result, null if the key failed
  * @param error the error, null if the key succeeded
  */

@@ -5,7 +5,7 @@ import io.quorate.version.Version;
 import java.util.List;
 
 /**
- * Thrown if a change of an atomic key may or may not have been applied. It is never applied twice, and the client no
+ * Thrown if a change of an atomic key may or may not have been applied. Only a set may be applied twice, and the client no
  * longer tries. Pass it to {@code AtomicKeys.fateOf} to learn what became of it. The cause says why the
  * operation failed; the outcome of the cause says nothing of the change.
  */

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param roster what the node says of its own and other stores; null if it does not keep track of them
  * @param cluster what the node says of its cluster; null if it says nothing
  * @param space how full the node is; null if it was not asked, or does not tell
+ * @param features the bits of its {@link NodeFeature}s; 0 if it was not asked
  */
 public record RingState(
         boolean legacy,
@@ -34,7 +35,8 @@ public record RingState(
         long updatedAtMs,
         @Nullable Roster roster,
         @Nullable ClusterFacts cluster,
-        @Nullable NodeSpace space) {
+        @Nullable NodeSpace space,
+        long features) {
 
     /** Checks the ranges and copies the list. */
     public RingState {
@@ -48,6 +50,34 @@ public record RingState(
         former = List.copyOf(former);
         checkNames(members.stream().map(RingMember::node).toList());
         checkNames(former);
+    }
+
+    /**
+     * Creates the state of a node that tells no features.
+     *
+     * @param legacy as in the canonical constructor
+     * @param epoch as in the canonical constructor
+     * @param selfName as in the canonical constructor
+     * @param members as in the canonical constructor
+     * @param former as in the canonical constructor
+     * @param fingerprintText as in the canonical constructor
+     * @param updatedAtMs as in the canonical constructor
+     * @param roster as in the canonical constructor
+     * @param cluster as in the canonical constructor
+     * @param space as in the canonical constructor
+     */
+    public RingState(
+            final boolean legacy,
+            final long epoch,
+            final @Nullable String selfName,
+            final List<RingMember> members,
+            final List<NodeDescriptor> former,
+            final @Nullable String fingerprintText,
+            final long updatedAtMs,
+            final @Nullable Roster roster,
+            final @Nullable ClusterFacts cluster,
+            final @Nullable NodeSpace space) {
+        this(legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, cluster, space, 0);
     }
 
     /**
@@ -138,7 +168,17 @@ public record RingState(
      */
     public RingState withRoster(final @Nullable Roster newRoster) {
         return new RingState(
-                legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, newRoster, cluster, space);
+                legacy,
+                epoch,
+                selfName,
+                members,
+                former,
+                fingerprintText,
+                updatedAtMs,
+                newRoster,
+                cluster,
+                space,
+                features);
     }
 
     /**
@@ -149,7 +189,17 @@ public record RingState(
      */
     public RingState withCluster(final @Nullable ClusterFacts newCluster) {
         return new RingState(
-                legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, newCluster, space);
+                legacy,
+                epoch,
+                selfName,
+                members,
+                former,
+                fingerprintText,
+                updatedAtMs,
+                roster,
+                newCluster,
+                space,
+                features);
     }
 
     /**
@@ -160,7 +210,38 @@ public record RingState(
      */
     public RingState withSpace(final @Nullable NodeSpace newSpace) {
         return new RingState(
-                legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, cluster, newSpace);
+                legacy,
+                epoch,
+                selfName,
+                members,
+                former,
+                fingerprintText,
+                updatedAtMs,
+                roster,
+                cluster,
+                newSpace,
+                features);
+    }
+
+    /**
+     * The same state with other features.
+     *
+     * @param newFeatures bits of {@link NodeFeature}
+     * @return a copy
+     */
+    public RingState withFeatures(final long newFeatures) {
+        return new RingState(
+                legacy,
+                epoch,
+                selfName,
+                members,
+                former,
+                fingerprintText,
+                updatedAtMs,
+                roster,
+                cluster,
+                space,
+                newFeatures);
     }
 
     /**
@@ -201,6 +282,6 @@ public record RingState(
      */
     public RingState reportedBy(final @Nullable String name) {
         return new RingState(
-                legacy, epoch, name, members, former, fingerprintText, updatedAtMs, roster, cluster, space);
+                legacy, epoch, name, members, former, fingerprintText, updatedAtMs, roster, cluster, space, features);
     }
 }

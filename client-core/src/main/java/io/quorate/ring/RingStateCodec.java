@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  format 1, big-endian; text = u16 length, then that many bytes of ASCII
  *  u8  format      u8 flags: 1 legacy, 2 has own name, 4 has fingerprint, 8 has roster, 16 has former members,
- *                            32 has facts of the cluster, 64 has space
+ *                            32 has facts of the cluster, 64 has space, 128 has features
  *  i64 epoch       i64 updatedAtMs
  *  [text own name] [text fingerprint]
  *  i32 number of members, then for each:
@@ -29,10 +29,12 @@ import org.jspecify.annotations.Nullable;
  *  [facts of the cluster: i64 i64 history, both 0 if unknown    u8 safe write quorum]
  *  [space: i64 usedBytes    i64 allowedBytes    i64 liveCount    i64 deadCount, the last three -1 if unknown
  *    text purge obstacle, empty for none]
+ *  [i64 features]
  * </pre>
  *
- * <p>A reader refuses flags that it does not know. So a node sends the facts of the cluster only to a client that asks for them, with
- * {@code ReplicaRequest.FLAG_WANT_CLUSTER}, and its space only with {@code FLAG_WANT_SPACE}.
+ * <p>A reader of an older release refuses flags that it does not know. So a node sends the facts of the cluster only to a client that asks for them, with
+ * {@code ReplicaRequest.FLAG_WANT_CLUSTER}, its space only with {@code FLAG_WANT_SPACE}, and its features only with
+ * {@code FLAG_WANT_FEATURES}. All flags are in use.
  */
 public final class RingStateCodec {
     /** Longest text of a fingerprint, in bytes. */
@@ -46,8 +48,7 @@ public final class RingStateCodec {
     private static final int HAS_FORMER = 16;
     private static final int HAS_CLUSTER = 32;
     private static final int HAS_SPACE = 64;
-    private static final int KNOWN_FLAGS =
-            LEGACY | HAS_SELF | HAS_FINGERPRINT | HAS_ROSTER | HAS_FORMER | HAS_CLUSTER | HAS_SPACE;
+    private static final int HAS_FEATURES = 128;
     private static final int CLUSTER_BYTES = 2 * Long.BYTES + Byte.BYTES;
     private static final int ACTIVE = 1;
     private static final int HEADER_BYTES = 2 * Byte.BYTES + 2 * Long.BYTES + Integer.BYTES;
@@ -73,6 +74,7 @@ public final class RingStateCodec {
                 length += lengthOf(node);
             }
         }
+        length += state.features() == 0 ? 0 : Long.BYTES;
         length += state.cluster() == null ? 0 : CLUSTER_BYTES;
         final NodeSpace space = state.space();
         length += space == null ? 0 : NodeSpaceCodec.encodedLength(space);
@@ -127,6 +129,7 @@ public final class RingStateCodec {
                 | (state.roster() != null ? HAS_ROSTER : 0)
                 | (state.cluster() != null ? HAS_CLUSTER : 0)
                 | (state.space() != null ? HAS_SPACE : 0)
+                | (state.features() != 0 ? HAS_FEATURES : 0)
                 | (state.former().isEmpty() ? 0 : HAS_FORMER)));
         out.putLong(state.epoch()).putLong(state.updatedAtMs());
         if (self != null) {
@@ -157,6 +160,9 @@ public final class RingStateCodec {
         if (space != null) {
             NodeSpaceCodec.encode(space, out);
         }
+        if (state.features() != 0) {
+            out.putLong(state.features());
+        }
         return length;
     }
 
@@ -172,6 +178,11 @@ public final class RingStateCodec {
         final long high = in.getLong();
         final long low = in.getLong();
         return new ClusterFacts((high | low) == 0 ? null : new UUID(high, low), in.get());
+    }
+
+    private static long getFeatures(final ByteBuffer in) {
+        require(in, Long.BYTES);
+        return in.getLong();
     }
 
     private static void putMember(final ByteBuffer out, final NodeDescriptor node, final boolean active) {
@@ -201,9 +212,7 @@ public final class RingStateCodec {
             throw malformed("format " + (format & 0xff) + " is unknown, this version reads " + FORMAT, null);
         }
         final int flags = in.get();
-        if ((flags & ~KNOWN_FLAGS) != 0) {
-            throw malformed("flags 0x" + Integer.toHexString(flags & 0xff) + " are unknown", null);
-        }
+
         try {
             final long epoch = in.getLong();
             final long updatedAtMs = in.getLong();
@@ -216,6 +225,7 @@ public final class RingStateCodec {
             final Roster roster = (flags & HAS_ROSTER) != 0 ? RosterCodec.decode(in) : null;
             final ClusterFacts cluster = (flags & HAS_CLUSTER) != 0 ? getCluster(in) : null;
             final NodeSpace space = (flags & HAS_SPACE) != 0 ? NodeSpaceCodec.decode(in) : null;
+            final long features = (flags & HAS_FEATURES) != 0 ? getFeatures(in) : 0;
             if (in.hasRemaining()) {
                 throw malformed(in.remaining() + " bytes follow its end", null);
             }
@@ -229,7 +239,8 @@ public final class RingStateCodec {
                     updatedAtMs,
                     roster,
                     cluster,
-                    space);
+                    space,
+                    features);
         } catch (final RingStateFormatException e) {
             throw e;
         } catch (final IllegalArgumentException e) {

@@ -87,6 +87,29 @@ public final class AtomicStates {
     }
 
     /**
+     * Whether a set has written a state without a prepare. Its lineage then knows nothing below its own ballot.
+     *
+     * @param state the value of a state
+     * @param timestamp that of the state
+     * @return false for a state that a round has built on such a set
+     */
+    public static boolean isOfShortSet(final byte[] state, final long timestamp) {
+        return valueLength(state) >= 0 && ByteBuffer.wrap(state).getLong(FLOOR_AT) == timestamp;
+    }
+
+    /**
+     * Whether a set has read a majority before it wrote a state without a prepare. Its floor is then its own version.
+     *
+     * @param state the value of a state
+     * @param timestamp first half of the state's version
+     * @param writerId second half
+     * @return false for a state that a round has built on such a set
+     */
+    public static boolean isOfOrderedSet(final byte[] state, final long timestamp, final long writerId) {
+        return isOfShortSet(state, timestamp) && ByteBuffer.wrap(state).getLong(FLOOR_AT + Long.BYTES) == writerId;
+    }
+
+    /**
      * Makes a state without a value, for a key whose past may have been purged.
      *
      * @param purgedUpTo its lineage says nothing of attempts up to this timestamp

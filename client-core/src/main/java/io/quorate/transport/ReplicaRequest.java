@@ -65,6 +65,15 @@ public interface ReplicaRequest {
     /** Flag of {@link #RING_STATE}: the state may include {@link io.quorate.ring.NodeSpace}. A replica may ignore it. */
     int FLAG_WANT_SPACE = 1 << 4;
 
+    /** Flag of {@link #RING_STATE}: the state may include {@link io.quorate.ring.NodeFeature}s. A replica may ignore it. */
+    int FLAG_WANT_FEATURES = 1 << 5;
+
+    /**
+     * Flag of {@link #ACCEPT}: no prepare has come before. Sent only if all members have
+     * {@link io.quorate.ring.NodeFeature#SHORT_SETS}. A replica may refuse it, and the client then prepares.
+     */
+    int FLAG_UNPREPARED = 1 << 6;
+
     /**
      * The kind of request.
      *

@@ -76,10 +76,24 @@ public final class RequestValidator {
      * @return false if the request was refused
      */
     public boolean admitsAtomic(final ReplicaRequest request, final RefusalSink reply, final long ringEpoch) {
+        return admitsAtomic(request, reply, ringEpoch, 0);
+    }
+
+    /**
+     * Checks a request for an atomic key, for a replica that knows further flags.
+     *
+     * @param request the request
+     * @param reply takes the refusal
+     * @param ringEpoch the replica's ring epoch
+     * @param furtherFlags those that it takes for this request, beside {@link ReplicaRequest#FLAG_TOMBSTONE}
+     * @return false if the request was refused
+     */
+    public boolean admitsAtomic(
+            final ReplicaRequest request, final RefusalSink reply, final long ringEpoch, final int furtherFlags) {
         final boolean isAccept = request.kind() == ReplicaRequest.ACCEPT;
         return admitsEpoch(request, reply, ringEpoch)
                 && admitsKey(request, reply)
-                && admitsFlags(request, reply, isAccept ? ReplicaRequest.FLAG_TOMBSTONE : 0)
+                && admitsFlags(request, reply, furtherFlags | (isAccept ? ReplicaRequest.FLAG_TOMBSTONE : 0))
                 && (isAccept || request.valueLength() == 0 || invalid(reply, "only an accept has a value"))
                 && admitsValue(request, reply)
                 && (!isReserved(request) || invalid(reply, RESERVED))

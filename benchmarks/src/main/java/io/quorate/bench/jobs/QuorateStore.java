@@ -47,7 +47,7 @@ final class QuorateStore implements Store {
 
     @Override
     public void putWithTtl(final String key, final String value) {
-        sessions.put(key, value);
+        sessions.set(key, value);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.quorate.bench.Logs;
 import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
 import io.quorate.transport.direct.DirectTransport;
+import io.quorate.version.Version;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -72,6 +73,12 @@ public class ExpiringKeysBenchmark extends ShortOperation {
     @Benchmark
     public AtomicResult put() {
         return expiring.put(keys[nextKey()], "1");
+    }
+
+    /** {@return the version} */
+    @Benchmark
+    public Version set() {
+        return expiring.set(keys[nextKey()], "1");
     }
 
     /** Two round trips. */

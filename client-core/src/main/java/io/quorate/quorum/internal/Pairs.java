@@ -8,7 +8,6 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import io.quorate.version.Versions;
-import java.util.Arrays;
 
 /**
  * The promises and states that the replicas of an atomic key have reported in one phase.
@@ -39,6 +38,9 @@ final class Pairs {
 
     boolean isGranted;
     boolean isFoundChosen;
+
+    /** Whether the proposer has another way if replicas refuse this phase. */
+    boolean hasFallback;
 
     /** Whether a majority has answered without a win, so that the others have until {@link #waitUntilNs}. */
     boolean isWaiting;
@@ -84,6 +86,7 @@ final class Pairs {
         purgedUpTo = 0;
         isGranted = false;
         isFoundChosen = false;
+        hasFallback = false;
     }
 
     boolean mayWrite() {
@@ -199,10 +202,10 @@ final class Pairs {
                         && states.compare(states.highest(answeredMask), promise.timestamp(), promise.writerId()) < 0,
                 isGranted ? 0 : highestTimestamp(answeredMask & ~ahead()),
                 purgedUpTo,
-                new Clocks(sortedClocks(), askedNs, nowNs));
+                clocks(nowNs));
     }
 
-    private long[] sortedClocks() {
+    private Clocks clocks(final long nowNs) {
         final long[] clocks = new long[Integer.bitCount(answeredMask)];
         int count = 0;
         for (int rest = answeredMask; rest != 0; rest &= rest - 1) {
@@ -211,8 +214,7 @@ final class Pairs {
                 clocks[count++] = clockMs;
             }
         }
-        Arrays.sort(clocks, 0, count);
-        return count == clocks.length ? clocks : Arrays.copyOf(clocks, count);
+        return Clocks.ofFirst(count, clocks, askedNs, nowNs);
     }
 
     private static Version versionOf(final Held state) {

@@ -48,6 +48,15 @@ public final class PhaseMachine implements QuorumMachine {
     }
 
     /**
+     * Makes a refusal end the phase soon, although a silent replica might yet save it.
+     *
+     * @param op a phase that was prepared
+     */
+    public static void allowFallback(final OperationState op) {
+        pairsOf(op).hasFallback = true;
+    }
+
+    /**
      * Copies what a phase has found.
      *
      * @param op a phase that was decided as {@link Decision#OK}
@@ -151,6 +160,11 @@ public final class PhaseMachine implements QuorumMachine {
             if (!mayWin || !isWorthWaiting(op, out)) {
                 op.decide(Decision.OK, out);
             }
+        } else if (pairs.hasFallback
+                && open != 0
+                && quorums.areMet(answered | round.mask(Round.REFUSED), op.required)
+                && !isWorthWaiting(op, out)) {
+            op.decideImpossible(out);
         } else if (!quorums.areMet(answered | blocked | open, op.required)) {
             // If the last of some full replicas refuses too, the change is not in doubt, and need not be tried until
             // its deadline.

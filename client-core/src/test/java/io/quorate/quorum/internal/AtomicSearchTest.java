@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.quorum.internal.SearchedClient.Role;
 import io.quorate.quorum.internal.SearchedClient.Told;
 import io.quorate.quorum.internal.atomic.Ballots;
+import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Envelope;
 import io.quorate.quorum.internal.atomic.Phase;
@@ -15,6 +16,7 @@ import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.quorum.internal.atomic.Proposer;
 import io.quorate.quorum.internal.atomic.Reader;
 import io.quorate.quorum.internal.atomic.Ttl;
+import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -39,6 +41,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every order of events for two proposers and a reader on three replicas, with the real {@link Proposer}, {@link Reader}
@@ -131,6 +135,8 @@ final class AtomicSearchTest {
     private boolean readClaimsPromise;
     private boolean releaseBeatsAll;
     private boolean hasRelease;
+    private boolean hasSet;
+    private boolean impliesPromise;
 
     /** With {@code quorate.search.deep} the get may also write back, which takes some minutes and 2 GB. */
     @Test
@@ -200,6 +206,46 @@ final class AtomicSearchTest {
         releaseBeatsAll = true;
 
         assertNotNull(searchRelease());
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(ints = {1, 3})
+    void shouldBuildOnNoReplacedValueWhenASetSkipsItsPrepare(final int clockOfSetter) {
+        impliesPromise = true;
+        assertNull(searchSet(clockOfSetter));
+
+        assertTrue(outcomes.stream().anyMatch(told -> told.get(1).stream().anyMatch(one -> one.number() == 110)));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldFindAViolationWhenAStateImpliesNoPromise() {
+        assertNotNull(searchSet(3));
+    }
+
+    /** One client sets the key to 100, and reads it. The other adds 10 twice. */
+    private String searchSet(final int clockOfSetter) {
+        hasSet = true;
+        final Change add = Changes.increment(10, Ttl.NONE);
+        return search(
+                new Role(clockOfSetter, List.of(Changes.set(new byte[] {'1', '0', '0'}, Ttl.NONE), Changes.GET), 4),
+                new Role(2, List.of(add, add), 4, true));
+    }
+
+    /** Once anybody was told of the set, nothing older is found. No increment applies twice. */
+    private void checkSet(final World world, final int client, final long number, final long least) {
+        final List<List<Told>> told =
+                world.clients().stream().map(one -> one.told).toList();
+        final long found = number - (client == 0 ? 0 : 10);
+        final boolean isSet = client == 0 && told.get(0).size() == 1;
+        final boolean isOld = number != Told.NOTHING && !isSet && found < Math.min(least, 100);
+        final boolean hasAppliedTwice = number % 100 > 10 * (told.get(1).size() + (client == 0 ? 1 : 0));
+        if (isOld || hasAppliedTwice) {
+            throw new IllegalStateException(
+                    "client " + client + " was called after " + least + "; all were told " + told);
+        }
+        outcomes.add(told);
     }
 
     /** One client claims the key with 1, releases it, and reads it. The other adds 10. */
@@ -285,8 +331,11 @@ final class AtomicSearchTest {
     private void step(final World world, final int client, final int number, final boolean isPrepare) {
         final Phase phase = world.clients().get(client).phase;
         final Replica replica = world.replicas().get(number);
-        if (phase.kind() == ReplicaRequest.ACCEPT && replica.seen().get(client).equals(Pair.UNSEEN)) {
-            // Its store tells it nothing, and may as well have come earlier. So it needs no step of its own.
+        if (!hasSet
+                && phase.kind() == ReplicaRequest.ACCEPT
+                && replica.seen().get(client).equals(Pair.UNSEEN)) {
+            // Without sets, its store tells it nothing, and may as well have come earlier. So it needs no step of its
+            // own.
             final int state = isAbove(numberOf(phase), replica.held().state())
                     ? numberOf(phase)
                     : replica.held().state();
@@ -305,7 +354,7 @@ final class AtomicSearchTest {
         final boolean beginsWithPromise = isPrepare || (readsPromiseFirst && phase.kind() == ReplicaRequest.READ_PAIR);
         final boolean isPromise = isFirst == beginsWithPromise;
         int held = isPromise ? replica.held().promise() : replica.held().state();
-        if (isFirst && isPrepare && isAbove(numberOf(phase), held)) {
+        if (isFirst && (isPrepare || phase.kind() == ReplicaRequest.ACCEPT) && isAbove(numberOf(phase), held)) {
             held = numberOf(phase);
         }
         for (int record = 0; record < records.size(); record++) {
@@ -359,7 +408,13 @@ final class AtomicSearchTest {
                         .map(one -> new Replica(one.held(), with(one.seen(), client, Pair.UNSEEN)))
                         .toList()),
                 world.sent());
-        if (hasReturned && hasRelease) {
+        if (hasReturned && hasSet) {
+            checkSet(
+                    next,
+                    client,
+                    after.told.get(before.told.size()).number(),
+                    world.least().get(client));
+        } else if (hasReturned && hasRelease) {
             checkRelease(
                     next,
                     client,
@@ -449,6 +504,14 @@ final class AtomicSearchTest {
                     && (replies.get(i).isOfPrepare() || readClaimsPromise);
             reply.setHeld(
                     ReplicaReply.STORED, promise.timestamp(), (hasPromised ? phase.version() : promise).writerId());
+            final Version implied =
+                    Ballots.of(state.version().timestamp(), state.version().writerId());
+            if (isAccept
+                    && impliesPromise
+                    && !AtomicStates.isOfOrderedSet(phase.state(), version.timestamp(), version.writerId())
+                    && implied.compareTo(promise) > 0) {
+                reply.setHeld(ReplicaReply.STORED, implied.timestamp(), implied.writerId());
+            }
             reply.setPrevious(
                     state.state() == null ? ReplicaReply.ABSENT : ReplicaReply.VALUE,
                     state.version().timestamp(),

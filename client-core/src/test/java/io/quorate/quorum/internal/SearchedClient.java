@@ -4,6 +4,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Ballots;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.quorum.internal.atomic.KeyMachine;
 import io.quorate.quorum.internal.atomic.Phase;
@@ -43,8 +44,14 @@ final class SearchedClient {
      * @param writerId also how far its clock is ahead
      * @param operations what it runs, one after the other
      * @param maxPhases it gives up instead of beginning one more
+     * @param meetsSets whether a set may leave it in doubt
      */
-    record Role(int writerId, List<Change> operations, int maxPhases) {
+    record Role(int writerId, List<Change> operations, int maxPhases, boolean meetsSets) {
+
+        Role(final int writerId, final List<Change> operations, final int maxPhases) {
+            this(writerId, operations, maxPhases, false);
+        }
+
         /** Runs gets, or increments. */
         Role(final int writerId, final boolean reads, final int operationCount, final int maxPhases) {
             this(
@@ -119,6 +126,7 @@ final class SearchedClient {
                         ? result.promise().compareTo(result.version()) <= 0
                                 ? result.version() + Arrays.toString(result.state())
                                 : "later " + result.promise()
+                                        + (role.operations().get(0).kind() == Change.Kind.BLIND ? result.version() : "")
                         : "lost " + result.outbidTimestamp() + result.showsOpenRound();
         return successors.computeIfAbsent(
                 key,
@@ -148,6 +156,7 @@ final class SearchedClient {
                 if (machine.isIdle() && next.kind() == Change.Kind.GET) {
                     read(new Proposal(next, FAR_NS, STEP_NS));
                 } else if (machine.isIdle()) {
+                    machine = proposer;
                     proposer.add(new Proposal(next, FAR_NS, STEP_NS));
                 }
                 final List<Proposal> open = machine.waiting();
@@ -174,6 +183,16 @@ final class SearchedClient {
         public Version newBallot(final long aboveTimestamp) {
             lastTimestamp = Math.max(lastTimestamp, aboveTimestamp) + 1;
             return Ballots.of(lastTimestamp, (long) role.writerId() << Short.SIZE);
+        }
+
+        @Override
+        public Version newPreciseBallot() {
+            return newBallot(0);
+        }
+
+        @Override
+        public Clocks clocksForShortSet(final Version ballot) {
+            return new Clocks(new long[0], nowNs, nowNs);
         }
 
         @Override
@@ -216,7 +235,10 @@ final class SearchedClient {
 
         @Override
         public void fail(final Proposal proposal, final Reason reason, final QuorateException error) {
-            throw new AssertionError("an operation has failed without cause: " + reason);
+            if (reason != Reason.OVERTAKEN || !role.meetsSets()) {
+                throw new AssertionError("an operation has failed without cause: " + reason);
+            }
+            told.add(new Told(Told.NOTHING, true));
         }
 
         @Override

@@ -145,6 +145,9 @@ public final class NodeServer implements AutoCloseable {
         if (whyNoAtomicKeys != null) {
             node.refuseAtomicKeys(whyNoAtomicKeys);
         }
+        if (!settings.shortSets()) {
+            node.refuseShortSets();
+        }
         settings.limitAtomicRecords(node);
         sync.onAdvice(settings.onWaiting());
         NodeWarmup.once(config.placement(), settings.warmup());

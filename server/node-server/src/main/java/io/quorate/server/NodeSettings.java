@@ -45,6 +45,7 @@ record NodeSettings(
         int maxValueBytes,
         boolean allowDataLoss,
         boolean atomicKeys,
+        boolean shortSets,
         SyncOptions syncOptions,
         @Nullable Duration tombstoneGrace,
         Consumer<GrpcNodeServerOptions.Builder> grpc,

@@ -9,6 +9,7 @@ import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.Versions;
 import java.lang.invoke.VarHandle;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +36,14 @@ final class AtomicExchange implements ReplySink {
     private final StorageEngine engine;
     private final BallotFloor floor;
     private final DueRecords due;
+    private final ContestedKeys contested;
     private final NodeReply answer;
     private final @Nullable PrepareCondition condition;
     private final long timestamp;
     private final long writerId;
     private final byte[] key;
+    private final long keyHash;
+    private final boolean isShortSet;
     private final NodeRequest step;
     private final NodeReply stepReply;
     private byte kind;
@@ -58,11 +62,13 @@ final class AtomicExchange implements ReplySink {
             final StorageEngine engine,
             final BallotFloor floor,
             final DueRecords due,
+            final ContestedKeys contested,
             final ReplicaRequest request,
             final NodeReply answer) {
         this.engine = engine;
         this.floor = floor;
         this.due = due;
+        this.contested = contested;
         this.answer = answer;
         this.step = answer.atomicStep().request();
         this.stepReply = answer.atomicStep().reply();
@@ -72,7 +78,9 @@ final class AtomicExchange implements ReplySink {
         this.condition = PrepareCondition.of(request);
         this.key = new byte[request.keyLength()];
         request.bytes().get(request.keyOffset(), key);
-        this.purgeCount = floor.purgeCount(key);
+        this.keyHash = BallotFloor.hashOf(key);
+        this.isShortSet = (request.flags() & ReplicaRequest.FLAG_UNPREPARED) != 0;
+        this.purgeCount = floor.purgeCount(keyHash);
     }
 
     /** Answers a request that the node has checked. */
@@ -80,9 +88,10 @@ final class AtomicExchange implements ReplySink {
             final StorageEngine engine,
             final BallotFloor floor,
             final DueRecords due,
+            final ContestedKeys contested,
             final ReplicaRequest request,
             final NodeReply answer) {
-        final AtomicExchange exchange = new AtomicExchange(engine, floor, due, request, answer);
+        final AtomicExchange exchange = new AtomicExchange(engine, floor, due, contested, request, answer);
         if (request.kind() == ReplicaRequest.READ_PAIR) {
             exchange.read(ReplicaRequest.READ, AtomicNames.stateOf(exchange.key));
         } else if (request.kind() == ReplicaRequest.PREPARE) {
@@ -91,6 +100,14 @@ final class AtomicExchange implements ReplySink {
             final byte[] state = new byte[request.valueLength()];
             if (state.length > 0) {
                 request.bytes().get(request.valueOffset(), state);
+            }
+            if (exchange.isShortSet
+                    && contested.refuses(exchange.keyHash, exchange.isOrderedSet(state), floor.wallMs())) {
+                answer.fail(
+                        ReplicaListener.REFUSED,
+                        ReplicaListener.CODE_UNSUPPORTED,
+                        "others use the key, so a set must take its turn");
+                return;
             }
             exchange.store(AtomicNames.stateOf(exchange.key), request.flags(), state);
         }
@@ -106,7 +123,7 @@ final class AtomicExchange implements ReplySink {
 
     private void store(final byte[] name, final int flags, final byte[] value) {
         step.begin(ReplicaRequest.STORE)
-                .flags(flags)
+                .flags(flags & ReplicaRequest.FLAG_TOMBSTONE)
                 .version(timestamp, storedWriterId())
                 .keyAndValue(name, value);
         written = value;
@@ -271,18 +288,47 @@ final class AtomicExchange implements ReplySink {
         if (kind != ReplicaRequest.READ_PAIR && floor.isTooOld(timestamp)) {
             answerTooOld();
         } else if (kind == ReplicaRequest.READ_PAIR && mayHaveMissedPromise()) {
-            purgeCount = floor.purgeCount(key);
+            purgeCount = floor.purgeCount(keyHash);
             isSecondStep = false;
             answer.clear();
             read(ReplicaRequest.READ, AtomicNames.stateOf(key));
         } else {
+            if (kind != ReplicaRequest.READ_PAIR && !isOrderedSet(written)) {
+                mindUnpromisedState();
+            }
             answer.complete();
+        }
+    }
+
+    /** It is above all that had finished before its call, so only a stored promise stands against it; see {@code ShortSet}. */
+    private boolean isOrderedSet(final byte[] state) {
+        return AtomicStates.isOfOrderedSet(state, timestamp, writerId);
+    }
+
+    /** A state implies the promise of its ballot, though a set has stored none. A prepare sees that from the state itself. */
+    private void mindUnpromisedState() {
+        final long stateTimestamp = answer.previousTimestamp();
+        final long stateBallot = PrepareCondition.removeFrom(answer.previousWriterId());
+        if (answer.previous() == ReplicaReply.ABSENT
+                || Versions.compare(stateTimestamp, stateBallot, answer.timestamp(), answer.writerId()) <= 0) {
+            return;
+        }
+        if (kind == ReplicaRequest.ACCEPT) {
+            answer.setHeld(ReplicaReply.STORED, stateTimestamp, stateBallot);
+        }
+        if (isShortSet || Versions.compare(stateTimestamp, stateBallot, timestamp, writerId) <= 0) {
+            return;
+        }
+        if (AtomicStates.isOfShortSet(written, timestamp)) {
+            contested.addForGet(keyHash, floor.wallMs());
+        } else {
+            contested.addForRound(keyHash, floor.wallMs());
         }
     }
 
     /** Whether a promise against the state that it has read may have been purged since. */
     private boolean mayHaveMissedPromise() {
-        return purgeCount != floor.purgeCount(key) && Long.compareUnsigned(answer.timestamp(), floor.get()) <= 0;
+        return purgeCount != floor.purgeCount(keyHash) && Long.compareUnsigned(answer.timestamp(), floor.get()) <= 0;
     }
 
     /** Rejects a ballot that is too old. The floor stands in for all purged promises, so the reply looks like a higher promise. */
@@ -293,17 +339,24 @@ final class AtomicExchange implements ReplySink {
         answer.complete();
     }
 
+    /** The state of a short set that comes without its flag is the write-back of a get, which has no other way to end. */
+    private boolean isNewValue() {
+        return AtomicStates.valueTimestamp(written) == timestamp
+                && (isShortSet || !AtomicStates.isOfShortSet(written, timestamp));
+    }
+
     @Override
     public void onFailure(final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
         endWrite(fate == ReplicaListener.MAYBE_APPLIED);
         if (reply.lackedSpace() && reply.reserve() == Reserve.NONE) {
-            AtomicReserve.choose(engine, key, kind == ReplicaRequest.PREPARE ? null : written, timestamp, reserve -> {
-                if (reserve == Reserve.NONE) {
-                    answer.fail(fate, code, detail);
-                } else {
-                    write(reserve);
-                }
-            });
+            AtomicReserve.choose(
+                    engine, key, kind == ReplicaRequest.PREPARE ? null : written, isNewValue(), reserve -> {
+                        if (reserve == Reserve.NONE) {
+                            answer.fail(fate, code, detail);
+                        } else {
+                            write(reserve);
+                        }
+                    });
             return;
         }
         answer.fail(isSecondStep && kind == ReplicaRequest.ACCEPT ? ReplicaListener.MAYBE_APPLIED : fate, code, detail);

@@ -26,11 +26,11 @@ final class AtomicReserve {
             final StorageEngine engine,
             final byte[] key,
             final byte @Nullable [] state,
-            final long timestamp,
+            final boolean isNewValue,
             final Consumer<Reserve> then) {
         read(engine, AtomicNames.stateOf(key), held -> {
             if (state != null) {
-                then.accept(ofAccept(state, timestamp, held));
+                then.accept(ofAccept(state, isNewValue, held));
             } else if (held != null) {
                 then.accept(AtomicStates.valueLength(held) >= 0 ? Reserve.ALL : Reserve.PART);
             } else {
@@ -43,7 +43,7 @@ final class AtomicReserve {
         });
     }
 
-    private static Reserve ofAccept(final byte[] state, final long timestamp, final byte @Nullable [] held) {
+    private static Reserve ofAccept(final byte[] state, final boolean isNewValue, final byte @Nullable [] held) {
         final int length = AtomicStates.valueLength(state);
         final int heldLength = held == null ? -1 : AtomicStates.valueLength(held);
         if (length < 0) {
@@ -54,7 +54,7 @@ final class AtomicReserve {
         if (isRenewal) {
             return Reserve.ALL;
         }
-        final boolean isNewValue = AtomicStates.valueTimestamp(state) == timestamp;
+
         return isNewValue ? Reserve.NONE : Reserve.PART;
     }
 

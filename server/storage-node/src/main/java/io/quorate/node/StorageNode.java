@@ -5,6 +5,7 @@ import io.quorate.node.internal.ring.ServedRing;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.SpaceFigures;
 import io.quorate.ring.AtomicNames;
+import io.quorate.ring.NodeFeature;
 import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
@@ -56,9 +57,11 @@ public final class StorageNode implements AutoCloseable {
     private final RequestValidator validator;
     private final NodeRing ring;
     private final LocalStore store;
+    private final ContestedKeys contested = new ContestedKeys();
     private volatile @Nullable AnswerListener listener;
     private volatile @Nullable PeerProtocol sync;
     private volatile @Nullable String whyNoAtomicKeys;
+    private volatile boolean takesShortSets = true;
 
     /** True by default: without a {@link StoreSync}, no node of an older release can copy this node's atomic records. */
     private volatile boolean hasClusterAtomicKeys = true;
@@ -122,7 +125,8 @@ public final class StorageNode implements AutoCloseable {
                     handleAtomic(request, reply, current);
                 case ReplicaRequest.RING_STATE -> {
                     reply.setHeld(ReplicaReply.VALUE, 0, 0);
-                    final ByteBuffer encoded = current.encodedFor(request.flags(), this::space);
+                    final ByteBuffer encoded = current.encodedFor(
+                            request.flags(), this::space, takesShortSets ? NodeFeature.SHORT_SETS.bit() : 0);
                     reply.setValue(encoded, 0, encoded.limit());
                     reply.complete();
                 }
@@ -161,13 +165,15 @@ public final class StorageNode implements AutoCloseable {
     }
 
     private void handleAtomic(final ReplicaRequest request, final NodeReply reply, final ServedRing current) {
+        final int flags =
+                takesShortSets && request.kind() == ReplicaRequest.ACCEPT ? ReplicaRequest.FLAG_UNPREPARED : 0;
         // Every atomic request includes a read. So it is not admitted as a write, which a joining node would accept.
-        if (!validator.admitsAtomic(request, reply, current.epoch) || !current.admits(request, reply, false)) {
+        if (!validator.admitsAtomic(request, reply, current.epoch, flags) || !current.admits(request, reply, false)) {
             return;
         }
         final String refusal = hasClusterAtomicKeys ? whyNoAtomicKeys : ATOMIC_KEYS_ARE_OFF;
         if (refusal == null) {
-            AtomicExchange.serve(engine, store.ballots(), store.due(), request, reply);
+            AtomicExchange.serve(engine, store.ballots(), store.due(), contested, request, reply);
         } else {
             reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_UNSUPPORTED, refusal);
         }
@@ -181,6 +187,14 @@ public final class StorageNode implements AutoCloseable {
      */
     public void refuseAtomicKeys(final String reason) {
         whyNoAtomicKeys = Objects.requireNonNull(reason, "reason");
+    }
+
+    /**
+     * Makes clients prepare every {@code set}. Call it on all nodes before one of release 5 or earlier joins them: that could
+     * let a client overwrite a set that it has not seen.
+     */
+    public void refuseShortSets() {
+        takesShortSets = false;
     }
 
     /**

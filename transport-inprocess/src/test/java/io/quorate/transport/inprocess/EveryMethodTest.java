@@ -235,7 +235,7 @@ class EveryMethodTest {
         if (call.isMisuse) {
             assertInstanceOf(RuntimeException.class, result);
         } else if (name.contains("All")) {
-            checkBatch(name, call, result);
+            checkBatch(name, call, result, model);
         } else if (key == null || call.values.contains(null) || name.equals("purge")) {
             // Nodes purge only versions from the future. The other two send nothing, so the policy has no say.
             assertTrue(result instanceof ValidationException || name.equals("explain") || name.equals("newVersion"));
@@ -244,7 +244,7 @@ class EveryMethodTest {
         } else {
             final String after =
                     switch (name) {
-                        case "put", "putIfAbsent", "replace", "resume", "increment" -> call.values.get(0);
+                        case "put", "set", "putIfAbsent", "replace", "resume", "increment" -> call.values.get(0);
                         case "update" -> call.updateDeletes ? null : call.values.get(0);
                         case "delete", "resumeDelete" -> null;
                         case "release" -> call.values.get(0).equals(before) ? null : before;
@@ -274,7 +274,8 @@ class EveryMethodTest {
         }
     }
 
-    private void checkBatch(final String name, final ModelCall call, final Object result) {
+    private static void checkBatch(
+            final String name, final ModelCall call, final Object result, final Map<String, String> model) {
         final List<?> results = result instanceof Map<?, ?> byKey
                 ? call.textKeys.stream().map(byKey::get).toList()
                 : (List<?>) result;
@@ -288,12 +289,12 @@ class EveryMethodTest {
             } else if (one.orElseThrow() instanceof PutResult put) {
                 if (put.version().compareTo(newest.getOrDefault(key, Version.NONE)) > 0) {
                     newest.put(key, put.version());
-                    plain.put(key, call.values.get(i));
+                    model.put(key, call.values.get(i));
                 }
             } else if (one.result() instanceof DeleteResult) {
-                plain.remove(key);
+                model.remove(key);
             } else {
-                assertEquals(plain.get(key), valueOf(one.result()));
+                assertEquals(model.get(key), valueOf(one.result()));
             }
         }
     }

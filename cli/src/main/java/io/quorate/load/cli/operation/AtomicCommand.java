@@ -12,11 +12,12 @@ import picocli.CommandLine.Spec;
         description = {
             "Reads and changes atomic keys: conditional writes, counters and expiry.",
             "They are a key space of their own. Every operation is linearizable and needs a majority of the replicas,"
-                    + " whatever the quorums and --consistency are. A change applies at most once."
+                    + " whatever the quorums and --consistency are. A change applies at most once. Only set is weaker."
         },
         subcommands = {
             AtomicGetCommand.class,
             AtomicPutCommand.class,
+            AtomicSetCommand.class,
             AtomicDeleteCommand.class,
             AtomicIncrementCommand.class
         },
@@ -29,6 +30,6 @@ public final class AtomicCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new UsageError(spec, "no command given: use get, put, delete or increment");
+        throw new UsageError(spec, "no command given: use get, put, set, delete or increment");
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.atomic;
 
 import io.quorate.error.ClientClosedException;
+import io.quorate.error.ClockSkewException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.OperationCancelledException;
@@ -38,8 +39,12 @@ final class AtomicErrors {
                     describe(call) + " found a state that is damaged, or of a later release: upgrade this client",
                     ErrorDetails.PERMANENT);
         }
+        if (reason == KeyEffects.Reason.CLOCK_SET_BACK) {
+            return new ClockSkewException(
+                    describe(call) + " was sent before this machine's clock was set back", ErrorDetails.PERMANENT);
+        }
         final String why = reason == KeyEffects.Reason.OVERTAKEN
-                ? " was overtaken by an expiry, many changes, or an unlock of release 5, so the key no longer remembers it: read the key"
+                ? " was overtaken by a set, an expiry, many changes, or an unlock of release 5, so the key no longer remembers it: read the key"
                 : " was not chosen within " + TimeUnit.NANOSECONDS.toMillis(nowNs - call.beginNs)
                         + " ms, because other clients change the key or replicas are slow: raise the timeout";
         return new QuorumNotMetException(

@@ -32,6 +32,11 @@ final class BallotSource {
         return ballotOf(clock.next(wallMs), clock);
     }
 
+    Version nextPrecise() {
+        final HybridLogicalClock clock = stamps.clock();
+        return ballotOf(stamps.next(clock), clock);
+    }
+
     boolean isCurrentWriter(final Version ballot) {
         return Ballots.writerOf(ballot) == Ballots.writerOf(ballotOf(0, stamps.clock()));
     }

@@ -5,6 +5,7 @@ import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.internal.atomic.Chain;
+import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.quorum.internal.atomic.KeyMachine;
 import io.quorate.quorum.internal.atomic.Phase;
@@ -233,6 +234,16 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     @Override
     public Version newBallot(final long aboveTimestamp) {
         return drivers.ballots.next(aboveTimestamp);
+    }
+
+    @Override
+    public Version newPreciseBallot() {
+        return drivers.ballots.nextPrecise();
+    }
+
+    @Override
+    public @Nullable Clocks clocksForShortSet(final Version ballot) {
+        return drivers.phases.clocksForShortSet(key, ballot);
     }
 
     @Override

@@ -8,7 +8,9 @@ import io.quorate.metrics.Counter;
 import io.quorate.metrics.LatencySnapshot;
 import io.quorate.metrics.NodeLatency;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.NodeFeature;
 import io.quorate.ring.NodeSpace;
+import io.quorate.ring.RingState;
 import io.quorate.time.Env;
 import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaConnection;
@@ -43,6 +45,7 @@ public final class Node {
     private final NodeHealth health;
     private final NodeRecovery recovery;
     private final NodeTrust trust;
+    private final NodeClock clock;
     private final ReadSpeed readSpeed = new ReadSpeed();
     private final ReadSpeed largeValueSpeed = new ReadSpeed();
     private final NodeAddresses addresses = new NodeAddresses();
@@ -80,6 +83,10 @@ public final class Node {
 
     private volatile @Nullable String ringProblem;
     private volatile @Nullable NodeSpace space;
+
+    /** As last told. It outlasts the connection, so that a node that is down does not slow sets. */
+    private volatile long features;
+
     private final ProbeSchedule probes;
 
     /** For each shard, and only used by it: whether it has sent since its last flush. */
@@ -108,6 +115,7 @@ public final class Node {
         this.recovery = new NodeRecovery(health, timing.attemptTimeoutNs() / 2, env.nowNs());
         this.latency = metrics.node(descriptor.name());
         this.trust = new NodeTrust(replication::isLinearizable);
+        this.clock = new NodeClock(env);
         this.probes = new ProbeSchedule(timing, env);
         this.route = new Route(descriptor);
     }
@@ -505,8 +513,17 @@ public final class Node {
         rings.refreshSoonFrom(this);
     }
 
-    public void spaceReported(final @Nullable NodeSpace reported) {
-        space = reported;
+    public void reported(final RingState state) {
+        space = state.space();
+        features = state.features();
+    }
+
+    public boolean has(final NodeFeature feature) {
+        return feature.isIn(features);
+    }
+
+    public NodeClock clock() {
+        return clock;
     }
 
     /** What the node last said of its space on this connection, or null. */

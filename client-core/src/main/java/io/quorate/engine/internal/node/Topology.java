@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.node;
 
+import io.quorate.ring.NodeFeature;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.Capabilities;
 
@@ -57,6 +58,15 @@ public final class Topology {
     public boolean areAllHealthy() {
         for (final Node node : nodes) {
             if (!isHealthyQuorateNode(node)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    public boolean allHave(final NodeFeature feature) {
+        for (final Node node : nodes) {
+            if (!node.has(feature)) {
                 return false;
             }
         }

@@ -369,7 +369,7 @@ public final class ChunkSlot extends SendingSlot {
         final long replyNs = Math.max(0, shard.nowNs() - sends.sentNs());
         if (!shard.traffic().isRepeat(node, replyNs)) {
             shard.traffic().replied(node, replyNs);
-            accounting.heard(node, shard.nowNs(), replyNs, reply.ringEpoch());
+            accounting.heard(node, shard.nowNs(), replyNs, reply);
             if (keys.isPlanned(key)) {
                 reads.replied(node, !keys.asksVersion(key, replica), replyNs);
             }
@@ -566,7 +566,7 @@ public final class ChunkSlot extends SendingSlot {
                 }
             }
         }
-        if (!sends.isAnyOpen()) {
+        if (answer.isComplete() && !sends.isAnyOpen()) {
             return;
         }
         final long nextAttemptNs =

@@ -25,6 +25,7 @@ import io.quorate.quorum.internal.OperationState;
 import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
 import java.util.concurrent.Executor;
@@ -114,14 +115,14 @@ public final class OperationAccounting {
     }
 
     /**
-     * Records what the replies of one frame share if their requests were sent together: the node is alive, the latency,
-     * and its ring epoch.
+     * Records what the replies of one frame share if their requests were sent together: the node is alive, the latency, its clock, and its ring epoch.
      */
-    void heard(final Node node, final long nowNs, final long replyNs, final long ringEpoch) {
+    void heard(final Node node, final long nowNs, final long replyNs, final ReplicaReply reply) {
         node.answered(nowNs);
+        node.clock().heard(reply.nodeWallMs(), nowNs, replyNs);
         median.record(replyNs);
         final Topology current = topology.get();
-        if (current != null && ringEpoch > current.ring().epoch()) {
+        if (current != null && reply.ringEpoch() > current.ring().epoch()) {
             metrics.increment(Counter.STALE_EPOCHS);
             node.knowsNewerRing();
         }

@@ -707,7 +707,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     private void noteNewReply(final int send, final Node node, final long replyNs, final ReplicaReply reply) {
         shard.traffic().replied(node, replyNs);
-        accounting.heard(node, state.nowNs(), replyNs, reply.ringEpoch());
+        accounting.heard(node, state.nowNs(), replyNs, reply);
         if (state.isPlanned() && sends.kind(send) != ReplicaRequest.REPAIR) {
             reads.replied(state, Sends.replicaOf(send), node, replyNs);
         }

@@ -26,6 +26,7 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
     private boolean tombstone;
     private boolean wantPrevious;
     private boolean purge;
+    private int furtherFlags;
     private boolean writeBackReady;
     private long epoch;
     private int roster;
@@ -69,6 +70,7 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
         tombstone = false;
         wantPrevious = false;
         purge = false;
+        furtherFlags = 0;
         writeBackReady = false;
     }
 
@@ -114,6 +116,10 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
     /** Turns the store of a version into its purge. */
     void purge() {
         purge = true;
+    }
+
+    void furtherFlags(final int flags) {
+        furtherFlags = flags;
     }
 
     boolean isGet() {
@@ -202,7 +208,7 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
             return FLAG_PURGE;
         }
         final int tombstoneFlag = isStore() && tombstone ? FLAG_TOMBSTONE : 0;
-        return kind == STORE && wantPrevious ? tombstoneFlag | FLAG_WANT_PREVIOUS : tombstoneFlag;
+        return kind == STORE && wantPrevious ? tombstoneFlag | FLAG_WANT_PREVIOUS : tombstoneFlag | furtherFlags;
     }
 
     @Override

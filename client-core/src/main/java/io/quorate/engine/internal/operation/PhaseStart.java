@@ -4,6 +4,8 @@ import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.node.CurrentTopology;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.NodeClock;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.Shards;
@@ -13,11 +15,18 @@ import io.quorate.error.NoNodesException;
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.PhaseMachine;
+import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.quorum.internal.atomic.Phase;
 import io.quorate.quorum.internal.atomic.PhaseResult;
+import io.quorate.ring.NodeFeature;
+import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the phases of atomic keys. Each runs in a slot, like a plain operation, and so has its retries, its checks of
@@ -34,6 +43,9 @@ public final class PhaseStart {
 
     /** The cost of an atomic round, in plain operations: each of its two phases touches two records. */
     private static final int RECORDS_PER_ROUND = 4;
+
+    /** Half of what nodes allow, since their clocks are only estimated. */
+    private static final long MAX_SKEW_MS = HybridLogicalClock.DEFAULT_MAX_AHEAD_MS / 2;
 
     private static final byte[] NO_BYTES = {};
     private static final DecisionHandler HANDLER = (view, listener) -> ((Listener) listener).onEnd(resultOf(view));
@@ -90,9 +102,13 @@ public final class PhaseStart {
             final int majority = setup.confirmCount(operation, ring);
             setup.prepare(slot.state(), slot.request(), ring.replicaCount(ringSlot), majority, majority, deadlineNs);
             PhaseMachine.prepare(slot.state(), phase.kind(), phase.version(), env.wallMs(), nowNs);
+            if ((phase.flags() & ReplicaRequest.FLAG_UNPREPARED) != 0) {
+                PhaseMachine.allowFallback(slot.state());
+            }
             final byte[] state = Objects.requireNonNullElse(phase.state(), NO_BYTES);
             slot.request().key(key, 0, key.length);
             slot.request().value(state, 0, state.length, phase.state() == null);
+            slot.request().furtherFlags(phase.flags());
             setup.identify(slot.request(), ring.epoch());
             slot.replicas(current, ringSlot);
             slot.answerTo(HANDLER, listener);
@@ -102,6 +118,39 @@ public final class PhaseStart {
             slot.giveUp();
             throw fault;
         }
+    }
+
+    /**
+     * The replicas' recent clocks, if a set with this ballot may skip its prepare; otherwise null. Repair and changes of
+     * members can bring its state to any node, so all must know the rule. A prepare would also keep a wrong clock from
+     * planting a state at one replica.
+     */
+    public @Nullable Clocks clocksForShortSet(final byte[] key, final Version ballot) {
+        final Topology current = topology.get();
+        if (current == null || !current.allHave(NodeFeature.SHORT_SETS)) {
+            return null;
+        }
+        final RingSnapshot ring = current.ring();
+        final int ringSlot = ring.slotOf(ring.hash(key, 0, key.length));
+        final long nowNs = env.nowNs();
+        final long nowMs = env.wallMs();
+        final long[] clocksMs = new long[ring.replicaCount()];
+        int known = 0;
+        int near = 0;
+        for (int replica = 0; replica < clocksMs.length; replica++) {
+            final Node node = current.node(ring.replica(ringSlot, replica));
+            final NodeSpace space = node.space();
+            if (space != null && space.isNearlyFull()) {
+                // A prepare that is refused leaves nothing in doubt.
+                return null;
+            }
+            final long clockMs = node.clock().latestMs(nowNs, nowMs);
+            if (clockMs != NodeClock.UNKNOWN) {
+                clocksMs[known++] = clockMs;
+                near += Math.abs(HybridLogicalClock.wallMsOf(ballot.timestamp()) - clockMs) <= MAX_SKEW_MS ? 1 : 0;
+            }
+        }
+        return near > clocksMs.length / 2 ? Clocks.ofFirst(known, clocksMs, nowNs, nowNs) : null;
     }
 
     /** Whether a further round may begin. In an outage it always may, or keys without a majority would block the others. */

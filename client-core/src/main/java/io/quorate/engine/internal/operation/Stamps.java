@@ -26,7 +26,7 @@ public final class Stamps {
     }
 
     /** The timestamp of a write that begins now, by the given {@link #clock()}. */
-    long next(final HybridLogicalClock stamping) {
+    public long next(final HybridLogicalClock stamping) {
         final long wallUs = env.wallUs();
         return wallUs == Env.NO_MICROSECONDS ? stamping.next(env.wallMs()) : stamping.nextAtUs(wallUs);
     }

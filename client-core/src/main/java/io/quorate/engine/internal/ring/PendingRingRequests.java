@@ -13,18 +13,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingRingRequests {
 
-    /** By correlation id; true for requests of the refresh. */
-    private final Map<Long, Boolean> pending = new HashMap<>();
+    record Request(boolean partOfRefresh, long askedNs) {}
+
+    /** By correlation id. */
+    private final Map<Long, Request> pending = new HashMap<>();
 
     private long sequence;
     private int ofRefresh;
     private boolean usable;
 
     /** Registers a request and returns its correlation id. All requests of a refresh are registered before the first one is sent. */
-    long enter(final boolean partOfRefresh) {
+    long enter(final boolean partOfRefresh, final long nowNs) {
         final long correlationId = Correlation.background(++sequence);
         // First, because a refresh would never end if it counted a request that memory ran out for.
-        pending.put(correlationId, partOfRefresh);
+        pending.put(correlationId, new Request(partOfRefresh, nowNs));
         if (partOfRefresh) {
             usable &= ofRefresh > 0;
             ofRefresh++;
@@ -32,9 +34,9 @@ final class PendingRingRequests {
         return correlationId;
     }
 
-    /** Claims the end of a request. Returns null if it has ended or never existed, otherwise whether it belongs to a refresh. */
+    /** Claims the end of a request. Returns null if it has ended or never existed. */
     @Nullable
-    Boolean claim(final long correlationId) {
+    Request claim(final long correlationId) {
         return pending.remove(correlationId);
     }
 

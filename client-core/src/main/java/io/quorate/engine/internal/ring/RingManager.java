@@ -142,7 +142,7 @@ public final class RingManager implements RingWatcher {
     public void ask(final Node node) {
         final long correlationId;
         synchronized (this) {
-            correlationId = asks.enter(false);
+            correlationId = asks.enter(false, env.nowNs());
         }
         send(new Ask(node, correlationId));
     }
@@ -160,9 +160,9 @@ public final class RingManager implements RingWatcher {
             listener.onTransportFault("a question for the ring to " + ask.node().name(), fault);
             problem = fault.toString();
         }
-        final Boolean partOfRefresh = claim(ask.correlationId());
-        if (partOfRefresh != null) {
-            ended(ask.node(), partOfRefresh, problem);
+        final PendingRingRequests.Request request = claim(ask.correlationId());
+        if (request != null) {
+            ended(ask.node(), request.partOfRefresh(), problem);
         }
     }
 
@@ -250,10 +250,10 @@ public final class RingManager implements RingWatcher {
         preferred = null;
         final List<Node> asked = members.someConnected(first);
         for (final Node node : asked) {
-            toAsk.add(new Ask(node, asks.enter(true)));
+            toAsk.add(new Ask(node, asks.enter(true, env.nowNs())));
         }
         for (final Node node : spaces.takeDue(members.all(), asked, nowNs)) {
-            toAsk.add(new Ask(node, asks.enter(false)));
+            toAsk.add(new Ask(node, asks.enter(false, env.nowNs())));
         }
         if (toAsk.isEmpty()) {
             trust.refreshFailed("no node is connected");
@@ -268,15 +268,17 @@ public final class RingManager implements RingWatcher {
 
     @Override
     public void onReply(final Node node, final long correlationId, final ReplicaReply reply) {
-        final Boolean partOfRefresh = claim(correlationId);
-        if (partOfRefresh == null) {
+        final PendingRingRequests.Request request = claim(correlationId);
+        if (request == null) {
             metrics.increment(Counter.STRAY_REPLIES);
             return;
         }
         String problem;
         try {
             final RingState state = RingStateCodec.decode(reply.bytes(), reply.valueOffset(), reply.valueLength());
-            node.spaceReported(state.space());
+            node.reported(state);
+            final long nowNs = env.nowNs();
+            node.clock().heard(reply.nodeWallMs(), nowNs, nowNs - request.askedNs());
             problem = adopt(node, state, new StoreId(reply.incarnationHigh(), reply.incarnationLow()));
         } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
             problem = "its ring state is invalid: " + e.getMessage();
@@ -287,20 +289,20 @@ public final class RingManager implements RingWatcher {
         }
         // Record the answer after the ring is adopted, because only now may operations be sent to the node.
         node.answered(env.nowNs());
-        ended(node, partOfRefresh, problem);
+        ended(node, request.partOfRefresh(), problem);
     }
 
     @Override
     public void onFailure(final Node node, final long correlationId, final int code, final @Nullable String detail) {
-        final Boolean partOfRefresh = claim(correlationId);
-        if (partOfRefresh == null) {
+        final PendingRingRequests.Request request = claim(correlationId);
+        if (request == null) {
             metrics.increment(Counter.STRAY_REPLIES);
             return;
         }
         if (code != ReplicaListener.CODE_OVERLOADED) {
             node.failed(detail);
         }
-        ended(node, partOfRefresh, detail == null ? "it did not answer, failure code " + code : detail);
+        ended(node, request.partOfRefresh(), detail == null ? "it did not answer, failure code " + code : detail);
     }
 
     public synchronized List<Node> nodes() {
@@ -339,7 +341,7 @@ public final class RingManager implements RingWatcher {
         tell(end);
     }
 
-    private synchronized @Nullable Boolean claim(final long correlationId) {
+    private synchronized PendingRingRequests.@Nullable Request claim(final long correlationId) {
         return asks.claim(correlationId);
     }
 

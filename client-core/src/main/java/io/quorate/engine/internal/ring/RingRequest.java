@@ -19,7 +19,7 @@ final class RingRequest implements ReplicaRequest {
 
     @Override
     public int flags() {
-        return FLAG_WANT_CLUSTER | FLAG_WANT_SPACE;
+        return FLAG_WANT_CLUSTER | FLAG_WANT_SPACE | FLAG_WANT_FEATURES;
     }
 
     @Override

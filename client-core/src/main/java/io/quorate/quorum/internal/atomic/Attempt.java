@@ -83,7 +83,7 @@ record Attempt(Version version, Envelope state, List<Proposal> proposals, Verdic
         return verdict.isApplied() ? null : verdict;
     }
 
-    private static Verdict apply(
+    static Verdict apply(
             final Change change,
             final @Nullable Entry present,
             final Version step,

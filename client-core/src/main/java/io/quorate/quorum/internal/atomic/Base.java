@@ -21,8 +21,6 @@ record Base(Version step, Envelope state, Version version, Clocks clocks, long o
     /** A ballot is used for at most this long, which keeps versions close to the wall clock. */
     private static final long BALLOT_LIFE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final long MAX_DISAGREEMENT_MS = 250;
-
     /** Builds on what a prepare has found. Returns null if that cannot be read. */
     static @Nullable Base of(final Version ballot, final PhaseResult.Answered found, final KeyEffects out) {
         final byte[] bytes = found.state();
@@ -51,12 +49,10 @@ record Base(Version step, Envelope state, Version version, Clocks clocks, long o
     }
 
     boolean isUsable(final int steps, final KeyEffects out) {
-        // Suspending the machine stops its monotonic clock, which makes the estimate of the replicas' time wrong.
-        // Comparing with the wall clock detects that.
-        final long sinceMs = TimeUnit.NANOSECONDS.toMillis(ageNs(out));
+
         return out.nowNs() - preparedNs < BALLOT_LIFE_NS
                 && Ballots.stepsLeft(step) >= steps
-                && Math.abs(out.wallMs() - ownMs - sinceMs) < MAX_DISAGREEMENT_MS;
+                && Clocks.haveKeptPace(out.wallMs() - ownMs, ageNs(out));
     }
 
     long ageNs(final KeyEffects out) {

@@ -17,12 +17,22 @@ public interface Change {
         UPDATING,
         /** Gives an absent key a value, so it can begin with a prepare. */
         CREATING,
+        /** As {@link #CREATING}, but it may apply several times within its call. So it is never overtaken. */
+        REPEATABLE,
+
+        /** As {@link #REPEATABLE}, and ignores the value that it finds. So it may be a {@link ShortSet}. */
+        BLIND,
+
         /** Gives an absent key a value, and leaves those of others alone. So it begins with a conditional prepare. */
         CLAIMING,
         /** Needs a round even if it changes nothing, because it must end the chances of earlier attempts. */
         SETTLING,
         /** As {@link #SETTLING}, for the delete of a claim. Its verdict may show a value that had expired. See {@link OwnClaim}. */
         RELEASING;
+
+        boolean isSet() {
+            return this == REPEATABLE || this == BLIND;
+        }
 
         boolean settles() {
             return this == SETTLING || this == RELEASING;

@@ -42,6 +42,19 @@ public final class Changes {
         }
     }
 
+    private record BlindSet(Edit edit) implements Change {
+
+        @Override
+        public Kind kind() {
+            return Kind.BLIND;
+        }
+
+        @Override
+        public Edit editOf(final @Nullable Entry present) {
+            return edit;
+        }
+    }
+
     private Changes() {}
 
     public static Change as(final Change.Kind kind, final Change change) {
@@ -50,6 +63,13 @@ public final class Changes {
 
     public static Change put(final byte[] value, final Ttl ttl) {
         return (Creating) present -> new Change.Edit(value, ttl.ofPut(present), ttl.notBeforeMs());
+    }
+
+    /** An initial TTL depends on the value before. */
+    public static Change set(final byte[] value, final Ttl ttl) {
+        return ttl.isInitial()
+                ? as(Change.Kind.REPEATABLE, put(value, ttl))
+                : new BlindSet(new Change.Edit(value, ttl.ms(), ttl.notBeforeMs()));
     }
 
     public static Change ifAbsent(final Change change) {

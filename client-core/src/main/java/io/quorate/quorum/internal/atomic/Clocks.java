@@ -1,6 +1,7 @@
 package io.quorate.quorum.internal.atomic;
 
 import io.quorate.version.HybridLogicalClock;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,6 +14,23 @@ import java.util.concurrent.TimeUnit;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Clocks(long[] replicaMs, long askedNs, long answeredNs) {
+
+    private static final long MAX_DISAGREEMENT_MS = 250;
+
+    /**
+     * Whether the client's wall clock and its monotonic one have advanced alike. Suspending the machine stops the second,
+     * which makes every estimate of the replicas' time wrong.
+     */
+    public static boolean haveKeptPace(final long wallMs, final long monotonicNs) {
+        return Math.abs(wallMs - TimeUnit.NANOSECONDS.toMillis(monotonicNs)) < MAX_DISAGREEMENT_MS;
+    }
+
+    /** From the first readings of an array, which it sorts and may keep. */
+    public static Clocks ofFirst(final int count, final long[] readingsMs, final long askedNs, final long answeredNs) {
+        Arrays.sort(readingsMs, 0, count);
+        return new Clocks(
+                count == readingsMs.length ? readingsMs : Arrays.copyOf(readingsMs, count), askedNs, answeredNs);
+    }
 
     /**
      * The time against which a timestamp is checked for being too far ahead. A client that is behind the nodes uses

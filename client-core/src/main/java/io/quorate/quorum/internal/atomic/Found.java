@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Found(Envelope state, Version version, long nowMs) {
 
+    /** For an operation that has not looked. */
+    static final Found NOTHING = new Found(Envelope.UNKNOWN, Version.NONE, 0);
+
     /** A holder of release 5 releases by a tombstone, at most this long after its ballot. */
     private static final long LATEST_RELEASE_MS = 10_000;
     /** What a read has found to be chosen. Returns null if that cannot be decoded. */

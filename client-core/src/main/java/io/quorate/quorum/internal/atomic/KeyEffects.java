@@ -16,6 +16,13 @@ public interface KeyEffects {
     /** Makes a ballot that no client has had, above a timestamp unless that is too far in the future. */
     Version newBallot(long aboveTimestamp);
 
+    /** Makes a ballot from the present microsecond, so that it beats a write of the same millisecond without having seen it. */
+    Version newPreciseBallot();
+
+    /** What the replicas' clocks say by their recent replies; null unless this ballot may be a {@link ShortSet}. */
+    @Nullable
+    Clocks clocksForShortSet(Version ballot);
+
     /**
      * Whether the client still makes ballots as the writer of this one. It becomes another writer whenever it leaves an
      * operation in doubt, so that lineages keep the attempts of that operation.
@@ -52,6 +59,8 @@ public interface KeyEffects {
         DEADLINE,
         /** So many other changes have followed its attempt that the state no longer says whether that has applied. */
         OVERTAKEN,
+        /** The client's ballots are now below that of its short set, which could then apply after its success. */
+        CLOCK_SET_BACK,
         /** The key's state is no envelope that this client can read. */
         UNREADABLE
     }

@@ -11,11 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param kind {@link ReplicaRequest#PREPARE}, {@link ReplicaRequest#ACCEPT} or {@link ReplicaRequest#READ_PAIR}
  * @param version the ballot to promise, or the version of the state to accept
  * @param state the envelope to accept; null for a tombstone, and for the other kinds
+ * @param flags of its requests, beside that of a tombstone
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record Phase(byte kind, Version version, byte @Nullable [] state) {
+public record Phase(byte kind, Version version, byte @Nullable [] state, int flags) {
 
     static final Phase READ = new Phase(ReplicaRequest.READ_PAIR, Version.NONE, null);
+
+    public Phase(final byte kind, final Version version, final byte @Nullable [] state) {
+        this(kind, version, state, 0);
+    }
 
     static Phase prepare(final Version ballot) {
         return new Phase(ReplicaRequest.PREPARE, ballot, null);

@@ -2,7 +2,9 @@ package io.quorate.quorum.internal.atomic;
 
 import io.quorate.version.Version;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** One caller's operation on an atomic key. Drivers extend it by what they need to answer the caller. */
 public class Proposal extends Chain.Link<Proposal> {
@@ -10,8 +12,11 @@ public class Proposal extends Chain.Link<Proposal> {
     final long timeoutNs;
     final long deadlineNs;
 
-    /** The attempts in which it has changed the key, in ascending order. At most one of them is ever chosen. */
+    /** The attempts in which it has changed the key, in ascending order. At most one is ever chosen, unless it is repeatable. */
     List<Version> attempts = List.of();
+
+    /** Whether any of its attempts was a {@link ShortSet}. */
+    boolean hasSkippedPrepare;
 
     /** The highest ballot that a get had seen when it asked for a round. */
     long outbidTimestamp;
@@ -26,9 +31,18 @@ public class Proposal extends Chain.Link<Proposal> {
         return deadlineNs;
     }
 
-    /** If it fails, it is in doubt unless this is empty. */
+    /**
+     * If it fails, it is in doubt unless this is empty. A short set adds the lowest version, which every lineage may have
+     * dropped. So no release takes its absence there for proof.
+     */
     public final List<Version> attempts() {
-        return List.copyOf(attempts);
+        return hasSkippedPrepare && !attempts.isEmpty()
+                ? Stream.concat(Stream.of(Version.NONE), attempts.stream()).toList()
+                : List.copyOf(attempts);
+    }
+
+    final boolean hasAttemptAbove(final Version version) {
+        return !attempts.isEmpty() && Collections.max(attempts).compareTo(version) > 0;
     }
 
     /** Whether others wait for it, so that its backoff does not grow with the number of rivals. */
@@ -38,7 +52,7 @@ public class Proposal extends Chain.Link<Proposal> {
 
     /** Whether it may be applied twice, as a change that goes by its owner's name. No lineage need tell its fate then. */
     protected boolean isRepeatable() {
-        return change.kind() == Change.Kind.RELEASING;
+        return change.kind() == Change.Kind.RELEASING || change.kind().isSet();
     }
 
     final void addAttempt(final Version attempt) {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * comes first where a prepare might create the records of a key that stays absent.
  *
  * <p><b>Short paths.</b> Without rivals, that read and the prepare are one phase, with a {@link PrepareCondition}, and an
- * {@link OwnClaim} is released without a prepare. A client whose round has ended is no rival: the two only take turns.
+ * {@link OwnClaim} is released without a prepare. Nor has a {@link ShortSet} one. A client whose round has ended is no rival: the two only take turns.
  *
  * <p>Source: D. Rystsov, "CASPaxos: Replicated State Machines without logs", arXiv 1802.07000, 2018.
  */
@@ -97,7 +97,7 @@ public final class Proposer implements KeyMachine {
         }
         if (stage instanceof Stage.Paused pause) {
             out.wakeAt(pause.untilNs());
-        } else if (stage instanceof Stage.Ready && !isIdle()) {
+        } else if (!(stage instanceof Stage.Active) && !isIdle()) {
             advance(out);
         }
         if (!isIdle() && !endsWithPhase(firstDeadlineNs)) {
@@ -106,13 +106,16 @@ public final class Proposer implements KeyMachine {
     }
 
     private void advance(final KeyEffects out) {
+        if (triesShortSet(out)) {
+            return;
+        }
         if (base != null && !base.isUsable(MAX_PER_ROUND, out)) {
             base = null;
         }
         if (base != null && !waiting.first().change.isReady() && out.nowNs() - readyByNs(base, out) < 0) {
             out.wakeAt(readyByNs(base, out));
         } else if (base != null) {
-            failOvertaken(base.state().lineage(), out);
+            failOvertaken(base.state().lineage(), base.step(), out);
             accept(base, out);
         } else if (stage == Stage.Ready.CLEARED) {
             prepare(null, out);
@@ -123,6 +126,36 @@ public final class Proposer implements KeyMachine {
         } else {
             beginWithoutRivals(out);
         }
+    }
+
+    /** Also in place of a step on a base that was kept, since another client may have written since. */
+    private boolean triesShortSet(final KeyEffects out) {
+        if (stage instanceof Stage.ClearedToSet cleared) {
+            stage = Stage.Ready.CLEARED;
+            return begins(
+                    ShortSet.ordered(
+                            cleared.sets().stream().filter(waiting::contains).toList(), cleared.read(), out),
+                    out);
+        }
+        final boolean isAmidRound = stage == Stage.Ready.CLEARED
+                || !open.isEmpty()
+                || (base != null && base.step().equals(ownBallot));
+        return waiting.first().change.kind() == Change.Kind.BLIND
+                && !isAmidRound
+                && !contention.isContended(out)
+                && begins(ShortSet.immediate(nextRound(), out), out);
+    }
+
+    private boolean begins(final @Nullable Attempt set, final KeyEffects out) {
+        if (set == null) {
+            return false;
+        }
+        // Their steps are below the set, which may be chosen even if it loses.
+        base = null;
+        claim = null;
+        remember(set);
+        begin(ShortSet.phaseOf(set), new Stage.Setting(set, lastDeadlineNs(set.proposals())), out);
+        return true;
     }
 
     private static long readyByNs(final Base known, final KeyEffects out) {
@@ -136,7 +169,7 @@ public final class Proposer implements KeyMachine {
         for (Proposal proposal = waiting.first(); proposal != null && !creates; proposal = proposal.next()) {
             final Change.Kind kind = proposal.change.kind();
             claims += kind == Change.Kind.CLAIMING ? 1 : 0;
-            creates = kind == Change.Kind.CREATING;
+            creates = kind == Change.Kind.CREATING || kind.isSet();
             updates |= kind == Change.Kind.UPDATING || kind == Change.Kind.RELEASING;
         }
         if (claims == waiting.size()) {
@@ -235,7 +268,7 @@ public final class Proposer implements KeyMachine {
         } else if (result instanceof PhaseResult.Answered answered) {
             lastError = null;
             if (answered.kind() == ReplicaRequest.READ_PAIR) {
-                onRead(answered, out);
+                onRead(ended.proposals(), answered, out);
             } else if (!answered.isWon()) {
                 onLost(ended, answered, out);
             } else if (ended instanceof Stage.Accepting accept) {
@@ -259,7 +292,7 @@ public final class Proposer implements KeyMachine {
         }
     }
 
-    private void onRead(final PhaseResult.Answered read, final KeyEffects out) {
+    private void onRead(final List<Proposal> asked, final PhaseResult.Answered read, final KeyEffects out) {
         final boolean isOwn = read.promise().equals(ownBallot);
         final boolean isSameRival = !isOwn && contention.isSameRival(read.promise());
         if (isSameRival) {
@@ -267,6 +300,10 @@ public final class Proposer implements KeyMachine {
         }
         final boolean hasRival = !isOwn && contention.isNew(read.promise(), out);
         if (isIdle()) {
+            return;
+        }
+        if (ShortSet.areAllBlind(asked) && !waiting.contains(asked.get(asked.size() - 1))) {
+            // The read has answered its sets, and came too early for those that wait.
             return;
         }
         // A half-written state under a new ballot is an open round too. Under a ballot that was seen before, its
@@ -283,7 +320,7 @@ public final class Proposer implements KeyMachine {
             pause(out);
         } else {
             contention.onFree();
-            stage = Stage.Ready.CLEARED;
+            stage = ShortSet.areAllBlind(asked) ? new Stage.ClearedToSet(asked, read) : Stage.Ready.CLEARED;
         }
     }
 
@@ -303,7 +340,7 @@ public final class Proposer implements KeyMachine {
             return;
         }
         final Attempt listed = listedIn(chosen.state().lineage());
-        failOvertaken(chosen.state().lineage(), out);
+        failOvertaken(chosen.state().lineage(), read.version(), out);
         open.clear();
         if (listed != null) {
             answer(listed, out);
@@ -384,6 +421,8 @@ public final class Proposer implements KeyMachine {
             onPrepareLost(prepare, answered, out);
         } else if (ended instanceof Stage.Accepting accept) {
             onAcceptLost(accept, answered, out);
+        } else if (ended instanceof Stage.Setting) {
+            contention.onRivals(1, out);
         } else {
             onOutdated(out);
         }
@@ -463,6 +502,10 @@ public final class Proposer implements KeyMachine {
             open.removeIf(attempt -> attempt.version().equals(withdrawn));
             ended.proposals().forEach(proposal -> proposal.removeAttempt(withdrawn));
         }
+        if (ended instanceof Stage.Setting set && out.nowNs() - set.deadlineNs() < 0) {
+            onSetRefused(set, out);
+            return;
+        }
         for (final Proposal proposal : ended.proposals()) {
             if (proposal.attempts.isEmpty() || !failed.error().retryable()) {
                 fail(proposal, KeyEffects.Reason.REPLICAS, out);
@@ -470,6 +513,13 @@ public final class Proposer implements KeyMachine {
         }
         contention.onFailure();
         pause(out);
+    }
+
+    /** Replicas refuse short sets while others need the key. Any other failure meets the next phases too, which report it. */
+    private void onSetRefused(final Stage.Setting ended, final KeyEffects out) {
+        lastError = null;
+        contention.onRivals(0, out);
+        stage = ShortSet.isOrdered(ended.attempt()) ? Stage.Ready.CLEARED : Stage.Ready.CHOOSING;
     }
 
     private boolean isLastReadAmongRivals(final Stage.Active ended, final KeyEffects out) {
@@ -491,7 +541,7 @@ public final class Proposer implements KeyMachine {
      */
     private boolean needsShortBackoff(final Proposal proposal) {
         final boolean needsItsFate = proposal.change.kind() == Change.Kind.CLAIMING
-                || (proposal.isRepeatable() && !proposal.attempts.isEmpty());
+                || (proposal.isRepeatable() && !proposal.change.kind().isSet() && !proposal.attempts.isEmpty());
         return proposal.isUrgent() || (needsItsFate && lastError == null);
     }
 
@@ -505,7 +555,8 @@ public final class Proposer implements KeyMachine {
         return waiting.first();
     }
 
-    private void failOvertaken(final Lineage lineage, final KeyEffects out) {
+    /** Fails the operations that cannot safely continue on a state. */
+    private void failOvertaken(final Lineage lineage, final Version version, final KeyEffects out) {
         if (open.isEmpty()) {
             return;
         }
@@ -514,6 +565,8 @@ public final class Proposer implements KeyMachine {
             final boolean isAnswered = listed != null && listed.verdictOf(proposal) != null;
             if (!isAnswered && !proposal.isRepeatable() && lineage.mayHaveDroppedAny(proposal.attempts)) {
                 fail(proposal, KeyEffects.Reason.OVERTAKEN, out);
+            } else if (proposal.hasSkippedPrepare && proposal.hasAttemptAbove(version)) {
+                fail(proposal, KeyEffects.Reason.CLOCK_SET_BACK, out);
             }
         }
     }

@@ -8,8 +8,9 @@ import java.util.List;
  * <pre>
  * CHOOSING ---&gt; Reading ---&gt; CLEARED ---&gt; Preparing ---&gt; CHOOSING, with a base ---&gt; Accepting
  *    |             |
+ *    |             +--&gt; ClearedToSet ---&gt; Setting
  *    |             +--&gt; Paused, while a rival's round is open
- *    +--&gt; without rivals: Preparing or Releasing at once, or Accepting on a base that was kept
+ *    +--&gt; without rivals: Preparing, Releasing or Setting at once, or Accepting on a base that was kept
  * </pre>
  *
  * <p>A phase that is lost leads to {@code CLEARED} if only its ballot was too low, and otherwise to a pause or a read.
@@ -24,6 +25,9 @@ sealed interface Stage {
         /** The next prepare needs no read before it. */
         CLEARED
     }
+
+    /** As {@link Ready#CLEARED}, for a read whose operations are all blind. They may follow it with an ordered {@link ShortSet}. */
+    record ClearedToSet(List<Proposal> sets, PhaseResult.Answered read) implements Stage {}
 
     /** A backoff. */
     record Paused(long untilNs) implements Stage {}
@@ -60,4 +64,7 @@ sealed interface Stage {
 
     /** The release of an {@link OwnClaim}. */
     record Releasing(Attempt attempt, long deadlineNs) implements Proposing {}
+
+    /** A {@link ShortSet}. */
+    record Setting(Attempt attempt, long deadlineNs) implements Proposing {}
 }

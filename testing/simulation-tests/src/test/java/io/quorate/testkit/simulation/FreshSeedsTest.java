@@ -52,6 +52,11 @@ final class FreshSeedsTest {
     }
 
     @Test
+    void shouldKeepEveryGuaranteeWhenSetsMeetOtherOperations() {
+        assertNoViolation(seed -> AtomicSimulation.runWithSets(seed).violations());
+    }
+
+    @Test
     void shouldBringNothingBackWhenAtomicKeysArePurged() {
         assertNoViolation(seed -> AtomicSimulation.runWithHorizon(seed).report().violations());
     }

@@ -20,6 +20,7 @@ import io.quorate.testkit.check.AtomicOperation.Kind;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.version.Version;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +97,8 @@ final class AtomicLoad implements AutoCloseable {
             final String register = "register-" + random.below(REGISTERS);
             final long ttlMs = random.below(3) == 0 ? random.between(1, 500) : 0;
             final Version expected = lastSeen.get(register);
-            switch (random.below(10)) {
+            switch (random.below(13)) {
+                case 10, 11, 12 -> call(keys, "register-" + (1 + random.below(REGISTERS - 1)), Kind.SET, null, ttlMs);
                 case 0, 1, 2 -> call(keys, COUNTER, Kind.INCREMENT, null, 0);
                 case 3, 4 ->
                     call(keys, CLAIM + (System.nanoTime() - startNs) / NS_PER_CLAIM, Kind.PUT_IF_ABSENT, null, 0);
@@ -117,7 +119,8 @@ final class AtomicLoad implements AutoCloseable {
 
     private AtomicOperation call(
             final AtomicKeys keys, final String key, final Kind kind, final Version expected, final long ttlMs) {
-        final boolean writes = kind == Kind.PUT || kind == Kind.PUT_IF_ABSENT || kind == Kind.REPLACE;
+        final boolean writes =
+                kind == Kind.PUT || kind == Kind.SET || kind == Kind.PUT_IF_ABSENT || kind == Kind.REPLACE;
         final String value = writes ? "value-" + valueCount.incrementAndGet() : null;
         final AtomicKeys view = ttlMs == 0 ? keys : keys.withTtl(Duration.ofMillis(ttlMs));
         final long invokedNs = System.nanoTime() - startNs;
@@ -127,6 +130,11 @@ final class AtomicLoad implements AutoCloseable {
             result = switch (kind) {
                 case GET -> unchanged(view.get(key));
                 case PUT -> view.put(key, value);
+                case SET ->
+                    new AtomicResult(
+                            true,
+                            new AtomicValue(value.getBytes(StandardCharsets.UTF_8), view.set(key, value), null),
+                            AtomicValue.ABSENT);
                 case PUT_IF_ABSENT -> view.putIfAbsent(key, value);
                 case REPLACE -> view.replace(key, value, expected);
                 case DELETE -> view.delete(key);

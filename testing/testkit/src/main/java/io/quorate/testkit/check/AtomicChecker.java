@@ -57,7 +57,7 @@ public final class AtomicChecker {
             if (found.isEmpty()) {
                 new ValueChain(operations, isCounter, expiry, found).check();
             }
-            if (found.isEmpty() && isCounter) {
+            if (found.isEmpty() && isCounter && operations.stream().noneMatch(ValueChain::isSet)) {
                 checkCounter(operations, found);
             }
             violations.addAll(found);

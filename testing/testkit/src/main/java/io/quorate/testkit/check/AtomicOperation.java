@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Immutable. <b>Units.</b> Nanoseconds, on one clock for the whole history.
  *
- * @param key the key. A key is either a counter, which only gets and increments by 1 use, or a register
+ * @param key the key. A key is either a counter, which only gets, increments by 1 and sets without a TTL use, or a register
  * @param kind what was asked
  * @param written the value to write, which no other operation writes; null for gets, deletes and increments
  * @param expected the version in the condition, if there is one
@@ -46,7 +46,9 @@ public record AtomicOperation(
         /** Deletes the value with the expected version. */
         DELETE_IF,
         /** Adds 1. */
-        INCREMENT
+        INCREMENT,
+        /** Writes without a condition, and does not tell what it found. It may apply several times, but not after its success. */
+        SET
     }
 
     /** How an operation can end. */
@@ -85,7 +87,7 @@ public record AtomicOperation(
     boolean changes(final @Nullable Seen present) {
         return switch (kind) {
             case GET -> false;
-            case PUT, INCREMENT -> true;
+            case PUT, INCREMENT, SET -> true;
             case PUT_IF_ABSENT -> present == null;
             case DELETE -> present != null;
             case REPLACE, DELETE_IF -> present != null && present.version().equals(expected);

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -56,6 +57,9 @@ final class ValueChain {
     private final Map<Version, Link> byVersion = new TreeMap<>();
     private final Map<String, Link> byValue = new TreeMap<>();
 
+    /** For the value of each set, all its applications that were seen, in their order. */
+    private final Map<String, List<Link>> ofSets = new TreeMap<>();
+
     /** Operations without a result that nobody has seen, and that may have left the key without a value. */
     private final List<AtomicOperation> unseenRemovers = new ArrayList<>();
 
@@ -71,7 +75,14 @@ final class ValueChain {
         this.violations = violations;
     }
 
+    static boolean isSet(final AtomicOperation operation) {
+        return operation.kind() == AtomicOperation.Kind.SET;
+    }
+
     void check() {
+        operations.stream()
+                .filter(ValueChain::isSet)
+                .forEach(set -> ofSets.put(Objects.requireNonNull(set.written()), new ArrayList<>()));
         collectValues();
         if (violations.isEmpty()) {
             operations.forEach(this::link);
@@ -102,7 +113,13 @@ final class ValueChain {
             links.add(link);
             byVersion.put(seen.version(), link);
             final Link same = byValue.put(seen.value(), link);
-            if (same != null) {
+            final List<Link> ofSet = ofSets.get(seen.value());
+            if (ofSet != null) {
+                ofSet.add(link);
+            } else if (isCounter && !ofSets.isEmpty()) {
+                // An unseen set may have restarted the count. The versions still show an increment on a replaced value.
+                continue;
+            } else if (same != null) {
                 violations.add("one write has two versions: " + same.seen + " and " + seen);
             } else if (isCounter && AtomicChecker.numberOf(seen) < AtomicChecker.numberOf(last.seen)) {
                 violations.add("the counter has gone back from " + last.seen + " to " + seen);
@@ -112,6 +129,10 @@ final class ValueChain {
 
     /** Finds the value that an operation has written, and the one that it has ended. */
     private void link(final AtomicOperation operation) {
+        if (isSet(operation)) {
+            linkSet(operation);
+            return;
+        }
         final Link written = writtenBy(operation);
         if (written == null
                 && operation.isUnseen()
@@ -138,6 +159,23 @@ final class ValueChain {
             violations.add("its version is not the next after that of the value that it has replaced: " + operation);
         }
         ended.ender = operation;
+    }
+
+    private void linkSet(final AtomicOperation set) {
+        final Link last = writtenBy(set);
+        if (last != null && set.end() == AtomicOperation.End.NOT_APPLIED) {
+            violations.add("a value was seen whose write was said not to be applied: " + set);
+        } else if (last != null && set.hasResult() && !Objects.equals(last.seen, set.after())) {
+            violations.add("a set has applied after its success, as " + last.seen + ": " + set);
+        }
+        applicationsOf(set).forEach(link -> link.writer = set);
+        if (set.ttlNs() > 0 && set.end() != AtomicOperation.End.NOT_APPLIED) {
+            unseenRemovers.add(set);
+        }
+    }
+
+    private List<Link> applicationsOf(final AtomicOperation set) {
+        return Objects.requireNonNull(ofSets.get(Objects.requireNonNull(set.written())));
     }
 
     private @Nullable Link writtenBy(final AtomicOperation operation) {
@@ -184,6 +222,9 @@ final class ValueChain {
         if (found != null && hasOutlived(found, operation)) {
             violations.add("a value has outlived its TTL: " + found.writer + " is found by " + operation);
         }
+        if (written != null && isSet(operation)) {
+            return applicationsOf(operation).get(0).place(WRITE) < floor ? -1 : written.place(WRITE);
+        }
         if (written != null) {
             final boolean foundNothing =
                     operation.hasResult() ? found == null : operation.kind() == AtomicOperation.Kind.PUT_IF_ABSENT;
@@ -227,6 +268,15 @@ final class ValueChain {
         if (writer != null && writer.ttlNs() > 0 && byNs - writer.invokedNs() >= writer.ttlNs() - expiry.earlyNs()) {
             return true;
         }
-        return unseenRemovers.stream().anyMatch(remover -> remover.invokedNs() < byNs && remover.changes(seen));
+        return unseenRemovers.stream().anyMatch(remover -> mayHaveRemoved(remover, seen, byNs));
+    }
+
+    private boolean mayHaveRemoved(final AtomicOperation remover, final AtomicOperation.Seen value, final long byNs) {
+        final AtomicOperation.Seen last = remover.after();
+        // A set that has succeeded may have applied before, and have expired.
+        final boolean isInTime = last == null
+                || (value.version().compareTo(last.version()) < 0
+                        && byNs - remover.invokedNs() >= remover.ttlNs() - expiry.earlyNs());
+        return isInTime && remover.invokedNs() < byNs && remover.changes(value);
     }
 }

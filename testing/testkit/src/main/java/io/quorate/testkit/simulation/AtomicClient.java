@@ -240,7 +240,7 @@ final class AtomicClient {
                 invokedNs,
                 world.stampNs(),
                 end,
-                verdict == null ? null : seenOf(verdict.before()),
+                verdict == null || call.kind() == AtomicOperation.Kind.SET ? null : seenOf(verdict.before()),
                 verdict == null ? null : seenOf(verdict.after()));
         history.add(operation);
         workload.checkNotReleased(operation);

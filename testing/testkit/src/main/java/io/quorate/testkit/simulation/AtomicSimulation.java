@@ -147,6 +147,19 @@ public final class AtomicSimulation {
 
     /** Runs a seed whose nodes purge dead keys within a second or two, while clients are paused and folders rolled back. */
     static PurgeReport runWithHorizon(final long seed) {
+        final AtomicSimulation simulation = withHorizon(seed);
+        return new PurgeReport(reportOf(simulation), simulation.purgedAmidFaults, simulation.purgedCount());
+    }
+
+    /** Runs a seed with sets beside its other operations. One seed in four has a horizon. */
+    static Report runWithSets(final long seed) {
+        final AtomicSimulation simulation =
+                seed % ONE_OF_FOUR == 0 ? withHorizon(seed) : new AtomicSimulation(optionsOf(seed), false);
+        simulation.workload.addSets();
+        return reportOf(simulation);
+    }
+
+    private static AtomicSimulation withHorizon(final long seed) {
         final SimulationOptions drawn = optionsOf(seed);
         final SeededRandom random = new SeededRandom(seed).split("horizon");
         final Set<FaultClass> faults = EnumSet.of(FaultClass.CLIENT_PAUSE, FaultClass.ROLLBACK);
@@ -179,7 +192,7 @@ public final class AtomicSimulation {
                 simulation.advanceAllClocks(LEAP_NS);
             }
         });
-        return new PurgeReport(reportOf(simulation), simulation.purgedAmidFaults, simulation.purgedCount());
+        return simulation;
     }
 
     private long purgedCount() {

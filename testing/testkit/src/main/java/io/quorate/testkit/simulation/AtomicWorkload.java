@@ -9,6 +9,7 @@ import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +50,7 @@ final class AtomicWorkload {
                 case REPLACE -> Changes.ifVersion(Objects.requireNonNull(expected), put);
                 case DELETE -> Changes.DELETE;
                 case DELETE_IF -> Changes.ifVersion(Objects.requireNonNull(expected), Changes.DELETE);
+                case SET -> Changes.set(String.valueOf(written).getBytes(StandardCharsets.US_ASCII), Ttl.of(ttlMs));
                 case INCREMENT -> Changes.increment(1, Ttl.NONE);
             };
         }
@@ -93,9 +95,9 @@ final class AtomicWorkload {
                     + random.below(1 << 16));
         }
         mix.addAll(Collections.nCopies(1 + random.below(2 * MAX_WEIGHT), AtomicOperation.Kind.GET));
-        for (final AtomicOperation.Kind kind : AtomicOperation.Kind.values()) {
-            mix.addAll(
-                    Collections.nCopies(kind == AtomicOperation.Kind.INCREMENT ? 0 : random.below(MAX_WEIGHT), kind));
+        for (final AtomicOperation.Kind kind :
+                EnumSet.range(AtomicOperation.Kind.GET, AtomicOperation.Kind.DELETE_IF)) {
+            mix.addAll(Collections.nCopies(random.below(MAX_WEIGHT), kind));
         }
         mix.add(AtomicOperation.Kind.PUT_IF_ABSENT);
         if (hasHorizon) {
@@ -105,6 +107,12 @@ final class AtomicWorkload {
         this.meanThinkNs = random.fraction() * LONGEST_MEAN_THINK_NS;
         final long graceNs = TimeUnit.MILLISECONDS.toNanos(SimulatedCluster.TOMBSTONE_GRACE_MS);
         this.eraNs = options.endsTombstones() || hasHorizon ? random.between(graceNs, 2 * graceNs) : 0;
+    }
+
+    /** From a few of the calls to most of them. */
+    void addSets() {
+        mix.addAll(Collections.nCopies(
+                (int) world.random("sets").logUniform(1, 2.0 * mix.size()), AtomicOperation.Kind.SET));
     }
 
     List<String> keys() {
@@ -121,6 +129,9 @@ final class AtomicWorkload {
     Call next(final SeededRandom random) {
         final String key = keys.get(random.below(keys.size()));
         final AtomicOperation.Kind kind = mix.get(random.below(mix.size()));
+        if (kind == AtomicOperation.Kind.SET && key.startsWith(COUNTER)) {
+            return new Call(key, kind, ++valueCount + "000000", null, 0);
+        }
         if (kind == AtomicOperation.Kind.GET || key.startsWith(COUNTER)) {
             return kind == AtomicOperation.Kind.GET ? Call.of(key, kind) : write(key);
         }

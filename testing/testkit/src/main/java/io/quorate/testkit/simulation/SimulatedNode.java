@@ -177,6 +177,9 @@ final class SimulatedNode {
     private StorageNode open() {
         final StorageNode opened = new StorageNode(config, engine, env);
         opened.setAtomicHorizonMs(atomicHorizonMs);
+        if (ignoresConditions) {
+            opened.refuseShortSets();
+        }
         final int crashesBefore = crashCount;
         final SimulatedPeers peers =
                 new SimulatedPeers(peerNetwork, nodes, this, bug, () -> crashesBefore == crashCount && node == opened);
@@ -196,6 +199,7 @@ final class SimulatedNode {
     /** Makes it serve conditional prepares as reads, as an older release does. */
     void ignoreConditions() {
         ignoresConditions = true;
+        node.refuseShortSets();
     }
 
     void setAtomicHorizonMs(final long horizonMs) {

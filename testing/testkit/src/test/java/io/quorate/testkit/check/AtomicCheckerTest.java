@@ -81,4 +81,24 @@ final class AtomicCheckerTest {
         assertFinds("must be 0 to 1", failed(Kind.INCREMENT, null, 0, End.IN_DOUBT), get(10, two));
         assertFinds("must be 1 to 1", failed(Kind.INCREMENT, null, 0, End.SETTLED_AS_APPLIED), get(10, null));
     }
+
+    @Test
+    void shouldLetASetApplyTwiceOnlyWhenItsCallHasNotEnded() {
+        final Seen repeated = new Seen("a", new Version(3, 0));
+        final AtomicOperation between = write(Kind.PUT, 10, 0, A, B);
+
+        assertPasses(
+                new AtomicOperation("k", Kind.SET, "a", null, 0, 0, 15, End.APPLIED, null, repeated),
+                between,
+                get(20, repeated));
+        assertFinds("after its success", write(Kind.SET, 0, 0, null, A), between, get(20, repeated));
+        assertFinds("not linearizable", write(Kind.SET, 0, 0, null, repeated), between);
+        assertFinds("said not to be applied", failed(Kind.SET, "a", 0, End.NOT_APPLIED), get(20, A));
+    }
+
+    @Test
+    void shouldFindItWhenASetIsLostToAnEarlierWrite() {
+        assertFinds("not linearizable", write(Kind.PUT, 0, 0, null, B), write(Kind.SET, 10, 0, null, A));
+        assertFinds("not linearizable", write(Kind.PUT, 0, 0, null, A), write(Kind.SET, 10, 0, null, B), get(20, A));
+    }
 }

@@ -43,7 +43,9 @@ public final class ServedRing {
 
     ServedRing(final RingState state, final long refusedEpoch) {
         // A ring that was read from another node may carry that node's figures.
-        this.state = state.space() == null ? state : state.withSpace(null);
+        this.state = state.space() == null && state.features() == 0
+                ? state
+                : state.withSpace(null).withFeatures(0);
         this.epoch = state.epoch();
         this.encoded = RingStateCodec.encode(this.state.withCluster(null));
         this.encodedWithCluster = state.cluster() == null ? encoded : RingStateCodec.encode(this.state);
@@ -61,12 +63,16 @@ public final class ServedRing {
     }
 
     /** The state with only the parts that a request's flags ask for, since older clients refuse others. */
-    public ByteBuffer encodedFor(final int flags, final Supplier<NodeSpace> space) {
+    public ByteBuffer encodedFor(final int flags, final Supplier<NodeSpace> space, final long features) {
         final boolean wantsCluster = (flags & ReplicaRequest.FLAG_WANT_CLUSTER) != 0;
-        if ((flags & ReplicaRequest.FLAG_WANT_SPACE) == 0) {
+        final boolean wantsSpace = (flags & ReplicaRequest.FLAG_WANT_SPACE) != 0;
+        final boolean wantsFeatures = (flags & ReplicaRequest.FLAG_WANT_FEATURES) != 0;
+        if (!wantsSpace && !wantsFeatures) {
             return wantsCluster ? encodedWithCluster : encoded;
         }
-        return RingStateCodec.encode((wantsCluster ? state : state.withCluster(null)).withSpace(space.get()));
+        return RingStateCodec.encode((wantsCluster ? state : state.withCluster(null))
+                .withSpace(wantsSpace ? space.get() : null)
+                .withFeatures(wantsFeatures ? features : 0));
     }
 
     /** Whether a name is that of a member, before or after a change that is under way. */

@@ -77,16 +77,20 @@ public final class BallotFloor {
 
     /** Call it before a promise is dropped. */
     void countPurge(final byte[] key) {
-        purgeCounts.incrementAndGet(stripeOf(key));
+        purgeCounts.incrementAndGet(stripeOf(hashOf(key)));
     }
 
     /** If this changes during a read, a promise may be gone that stood against the state that it has found. */
-    public int purgeCount(final byte[] key) {
-        return purgeCounts.get(stripeOf(key));
+    public int purgeCount(final long keyHash) {
+        return purgeCounts.get(stripeOf(keyHash));
     }
 
-    private static int stripeOf(final byte[] key) {
-        return (int) KeyHash.XXH3_64.hash(key, 0, key.length) & (STRIPES - 1);
+    public static long hashOf(final byte[] key) {
+        return KeyHash.XXH3_64.hash(key, 0, key.length);
+    }
+
+    private static int stripeOf(final long keyHash) {
+        return (int) keyHash & (STRIPES - 1);
     }
 
     public boolean isTooOld(final long timestamp) {

@@ -115,6 +115,8 @@ final class UnarySession implements Session {
                         newCall(correlationId, request, deadline, ByteString.EMPTY, Answers::ringState),
                         KVStoreGrpc.getGetRingStateMethod(),
                         RingStateRequest.newBuilder()
+                                .setWantFeatures(
+                                        !peer.older() && (request.flags() & ReplicaRequest.FLAG_WANT_FEATURES) != 0)
                                 .setWantSpace(!peer.older() && (request.flags() & ReplicaRequest.FLAG_WANT_SPACE) != 0)
                                 .build());
             default ->

@@ -171,6 +171,7 @@ public final class KvStoreMethods {
             return new NodeRequest()
                     .begin(ReplicaRequest.RING_STATE)
                     .flags(ReplicaRequest.FLAG_WANT_CLUSTER
+                            | (message.getWantFeatures() ? ReplicaRequest.FLAG_WANT_FEATURES : 0)
                             | (message.getWantSpace() ? ReplicaRequest.FLAG_WANT_SPACE : 0));
         }
 
@@ -187,6 +188,7 @@ public final class KvStoreMethods {
                     .setNodeWallMs(reply.nodeWallMs())
                     .setCommit(Objects.requireNonNullElse(BuildCommit.ofThisProgram(), ""))
                     .setRelease(ReleaseNumber.CURRENT)
+                    .setFeatures(state.features())
                     .setCapabilities(Capabilities.QUORATE_NODE);
             for (final RingMember member : state.members()) {
                 out.putNodes(member.node().name(), member.active());

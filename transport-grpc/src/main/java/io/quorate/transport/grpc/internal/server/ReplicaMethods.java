@@ -126,9 +126,13 @@ public final class ReplicaMethods {
         @Override
         public NodeRequest request(final AtomicRequest message) {
             final byte kind = (byte) message.getKind();
+            final int flags = message.getKind() >>> Byte.SIZE;
             return new NodeRequest()
-                    .begin(kind == message.getKind() && ReplicaRequest.isAtomic(kind) ? kind : UNKNOWN)
-                    .flags(message.getTombstone() ? ReplicaRequest.FLAG_TOMBSTONE : 0)
+                    .begin(
+                            ReplicaRequest.isAtomic(kind) && (flags & ReplicaRequest.FLAG_TOMBSTONE) == 0
+                                    ? kind
+                                    : UNKNOWN)
+                    .flags(flags | (message.getTombstone() ? ReplicaRequest.FLAG_TOMBSTONE : 0))
                     .version(message.getTimestamp(), message.getWriterId())
                     .origin(message.getRequestId(), message.getRingEpoch())
                     .roster(message.getRoster())

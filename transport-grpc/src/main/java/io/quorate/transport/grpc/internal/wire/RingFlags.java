@@ -15,8 +15,8 @@ public final class RingFlags {
     /** What every client reads: older server, own name and fingerprint. */
     private static final int OF_EVERY_CLIENT = 0x07;
 
-    /** Also the roster, the former members, the facts of the cluster and the node's space. */
-    private static final int OF_THIS_CLIENT = 0x7f;
+    /** Also the roster, the former members, the facts of the cluster, and the node's space and features. */
+    private static final int OF_THIS_CLIENT = 0xff;
 
     private static final int FLAGS_AT = 1;
 

@@ -47,7 +47,8 @@ public final class RingMessages {
                 Math.max(0, TimeUnit.SECONDS.toMillis(response.getUpdatedAt())),
                 response.hasRoster() ? RosterMessages.of(response.getRoster()) : null,
                 response.hasCluster() ? clusterOf(response.getCluster()) : null,
-                response.hasSpace() ? SpaceMessages.of(response.getSpace()) : null);
+                response.hasSpace() ? SpaceMessages.of(response.getSpace()) : null,
+                response.getFeatures());
     }
 
     public static io.quorate.proto.v1.ClusterFacts clusterOf(final ClusterFacts cluster) {

@@ -84,7 +84,7 @@ public final class Requests {
 
     static AtomicRequest atomic(final ReplicaRequest request, final ByteString key, final ByteString state) {
         return AtomicRequest.newBuilder()
-                .setKind(request.kind())
+                .setKind(request.kind() | (request.flags() & ~ReplicaRequest.FLAG_TOMBSTONE) << Byte.SIZE)
                 .setKey(key)
                 .setTimestamp(request.timestamp())
                 .setWriterId(request.writerId())

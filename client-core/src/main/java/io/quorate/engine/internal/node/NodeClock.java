@@ -1,0 +1,56 @@
+package io.quorate.engine.internal.node;
+
+import io.quorate.quorum.internal.atomic.Clocks;
+import io.quorate.time.Env;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What a node's wall clock said lately.
+ *
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None.
+ */
+public final class NodeClock {
+
+    public static final long UNKNOWN = 0;
+
+    private static final long SAMPLE_GAP_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Two refreshes of the ring, so that even an idle client knows the clocks. */
+    private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(60);
+
+    /** A slower reply says too little of when the clock was read. */
+    private static final long MAX_REPLY_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Env env;
+    private volatile long heardNs;
+    private long askedNs;
+    private long nodeMs = UNKNOWN;
+    private long ownMs;
+
+    NodeClock(final Env env) {
+        this.env = env;
+        this.heardNs = env.nowNs() - SAMPLE_GAP_NS;
+    }
+
+    /** Takes the clock in a reply that has just arrived. */
+    public void heard(final long wallMs, final long nowNs, final long replyNs) {
+        if (nowNs - heardNs >= SAMPLE_GAP_NS && wallMs != UNKNOWN && replyNs <= MAX_REPLY_NS) {
+            keep(wallMs, nowNs, replyNs);
+        }
+    }
+
+    private synchronized void keep(final long wallMs, final long nowNs, final long replyNs) {
+        nodeMs = wallMs;
+        ownMs = env.wallMs();
+        askedNs = nowNs - replyNs;
+        heardNs = nowNs;
+    }
+
+    /** The latest that it can say now, or {@link #UNKNOWN}. {@code nowMs} is this client's wall clock. */
+    public synchronized long latestMs(final long nowNs, final long nowMs) {
+        final boolean isUsable = nodeMs != UNKNOWN
+                && nowNs - heardNs < MAX_AGE_NS
+                && Clocks.haveKeptPace(nowMs - ownMs, nowNs - heardNs);
+        return isUsable ? nodeMs + TimeUnit.NANOSECONDS.toMillis(nowNs - askedNs) : UNKNOWN;
+    }
+}

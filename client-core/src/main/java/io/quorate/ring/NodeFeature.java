@@ -1,0 +1,31 @@
+package io.quorate.ring;
+
+/** What a node can do beyond the requests that every release serves. Each is a bit of {@link RingState#features()}. */
+public enum NodeFeature {
+
+    /**
+     * It takes an accept with {@code ReplicaRequest.FLAG_UNPREPARED}. Its state then counts as a promise against
+     * lower accepts.
+     */
+    SHORT_SETS(1);
+
+    private final long bit;
+
+    NodeFeature(final long bit) {
+        this.bit = bit;
+    }
+
+    /** {@return its bit} */
+    public long bit() {
+        return bit;
+    }
+
+    /**
+     * {@return whether a node has this feature}
+     *
+     * @param features the bits that it has told
+     */
+    public boolean isIn(final long features) {
+        return (features & bit) != 0;
+    }
+}
