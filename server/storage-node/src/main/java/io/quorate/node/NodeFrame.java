@@ -88,7 +88,11 @@ public final class NodeFrame {
      * @param request its key lies in the buffer of {@link #announceFrom}
      */
     public void announce(final ReplicaRequest request) {
-        keys.add(request.keyOffset(), request.keyLength(), request.kind() != ReplicaRequest.READ_VERSION);
+        if (ReplicaRequest.isAtomic(request.kind())) {
+keys.addAtomic(request.keyOffset(), request.keyLength());
+} else {
+keys.add(request.keyOffset(), request.keyLength(), request.kind() != ReplicaRequest.READ_VERSION);
+}
     }
 
     /** Brings the records of the announced requests into the processor's cache, all at once. */

@@ -167,8 +167,10 @@ public final class StorageNode implements AutoCloseable {
     private void handleAtomic(final ReplicaRequest request, final NodeReply reply, final ServedRing current) {
         final int flags =
                 takesShortSets && request.kind() == ReplicaRequest.ACCEPT ? ReplicaRequest.FLAG_UNPREPARED : 0;
-        // Every atomic request includes a read. So it is not admitted as a write, which a joining node would accept.
-        if (!validator.admitsAtomic(request, reply, current.epoch, flags) || !current.admits(request, reply, false)) {
+        final NodeFrame frame = reply.openFrame();
+ final RequestValidator checks = frame == null ? validator : frame.validator();
+ // Every atomic request includes a read. So it is not admitted as a write, which a joining node would accept.
+        if (!checks.admitsAtomic(request, reply, current.epoch, flags) || !current.admits(request, reply, false)) {
             return;
         }
         final String refusal = hasClusterAtomicKeys ? whyNoAtomicKeys : ATOMIC_KEYS_ARE_OFF;

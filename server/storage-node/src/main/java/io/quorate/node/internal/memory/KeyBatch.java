@@ -1,5 +1,6 @@
 package io.quorate.node.internal.memory;
 
+import io.quorate.ring.AtomicNames;
 import com.dynatrace.hash4j.hashing.Hasher64;
 import io.quorate.ring.KeyHash;
 import io.quorate.transport.ReplicaRequest;
@@ -16,22 +17,35 @@ public final class KeyBatch {
     /** More than a processor can fetch at once, and few enough for their records to stay in its cache. */
     public static final int CAPACITY = 32;
 
-    private final int[] offsets = new int[CAPACITY];
-    private final int[] lengths = new int[CAPACITY];
-    private final boolean[] needsValue = new boolean[CAPACITY];
-    final long[] tokens = new long[CAPACITY];
-    final int[] hashes = new int[CAPACITY];
+    /** An atomic key has two. */
+    private static final int MAX_RECORDS = 2 * CAPACITY;
+
+    /** The records of longer atomic keys are not fetched ahead. */
+    private static final int MAX_ATOMIC_KEY_BYTES = 256;
+
+    private static final byte[][] SUFFIXES = {AtomicNames.stateOf(new byte[0]), AtomicNames.promiseOf(new byte[0])};
+
+    private final byte[] name = new byte[MAX_ATOMIC_KEY_BYTES + AtomicNames.SUFFIX_BYTES];
+    private final int[] atomicOffsets = new int[CAPACITY];
+    private final int[] atomicLengths = new int[CAPACITY];
+
+    private final int[] offsets = new int[MAX_RECORDS];
+    private final int[] lengths = new int[MAX_RECORDS];
+    private final boolean[] needsValue = new boolean[MAX_RECORDS];
+    final long[] tokens = new long[MAX_RECORDS];
+    final int[] hashes = new int[MAX_RECORDS];
 
     // What a prefetch has found. They are numbers, since a reference write can cost a memory fence.
-    final long[] layouts = new long[CAPACITY];
-    final int[] pages = new int[CAPACITY];
-    final int[] positions = new int[CAPACITY];
-    final int[] sizes = new int[CAPACITY];
+    final long[] layouts = new long[MAX_RECORDS];
+    final int[] pages = new int[MAX_RECORDS];
+    final int[] positions = new int[MAX_RECORDS];
+    final int[] sizes = new int[MAX_RECORDS];
 
     private final Lookup lookup = new Lookup();
 
     private @Nullable ByteBuffer bytes;
     private int count;
+ private int atomicCount;
     private int hashedCount;
 
     private int next;
@@ -47,6 +61,7 @@ public final class KeyBatch {
         bytes = newBytes;
         count = 0;
         hashedCount = 0;
+ atomicCount = 0;
         next = 0;
     }
 
@@ -56,10 +71,18 @@ public final class KeyBatch {
         needsValue[count++] = withValue;
     }
 
-    /** Hashes the keys, and returns their number. A single key has nothing to overlap with, and counts as none. */
+    /** Its records are only fetched. They are looked up by names that are not in the buffer. */
+    public void addAtomic(final int offset, final int length) {
+        if (length <= MAX_ATOMIC_KEY_BYTES) {
+            atomicOffsets[atomicCount] = offset;
+            atomicLengths[atomicCount++] = length;
+        }
+    }
+
+    /** Hashes the keys, and returns the number of their records. A single key has nothing to overlap with, and counts as none. */
     public int hashAll(final KeyHash ringHash, final Hasher64 secretHash) {
         final ByteBuffer source = bytes;
-        if (source != null && count > 1) {
+        if (source != null && count + atomicCount > 1) {
             final byte[] array = source.array();
             arrayOffset = source.arrayOffset();
             for (int i = 0; i < count; i++) {
@@ -70,8 +93,25 @@ public final class KeyBatch {
             }
             hashedCount = count;
             lookup.bytes = array;
+            return hashAtomic(array, ringHash, secretHash);
         }
-        return hashedCount;
+        return 0;
+    }
+
+    private int hashAtomic(final byte[] array, final KeyHash ringHash, final Hasher64 secretHash) {
+        int record = count;
+        for (int i = 0; i < atomicCount; i++) {
+            final int length = atomicLengths[i];
+            System.arraycopy(array, arrayOffset + atomicOffsets[i], name, 0, length);
+            final long token = ringHash.hash(name, 0, length);
+            for (final byte[] suffix : SUFFIXES) {
+                System.arraycopy(suffix, 0, name, length, AtomicNames.SUFFIX_BYTES);
+                tokens[record] = token;
+                needsValue[record] = true;
+                hashes[record++] = HashIndex.hashFor(token, secretHash.hashBytesToInt(name, 0, length + AtomicNames.SUFFIX_BYTES));
+            }
+        }
+        return record;
     }
 
     /** Stores the sum of a prefetch's loads, since the compiler would drop loads that nothing uses. */
