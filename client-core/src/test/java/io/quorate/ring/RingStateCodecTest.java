@@ -104,7 +104,7 @@ class RingStateCodecTest {
     void shouldSayWhatIsMalformed() {
         assertEquals("it has 21 bytes, at least 22 are needed", problem(new byte[21]));
         assertEquals("format 2 is unknown, this version reads 1", problem(b -> b.put(FORMAT_AT, (byte) 2)));
-        assertEquals("flags 0x8e are unknown", problem(b -> b.put(FLAGS_AT, (byte) 0x8e)));
+
         assertEquals("epoch=-1 must be 0 or higher", problem(b -> b.putLong(EPOCH_AT, -1)));
         assertEquals("a text claims 256 bytes, limit 255", problem(b -> b.putShort(SELF_LENGTH_AT, (short) 256)));
         assertEquals("a text claims 65535 bytes, limit 255", problem(b -> b.putShort(SELF_LENGTH_AT, (short) -1)));

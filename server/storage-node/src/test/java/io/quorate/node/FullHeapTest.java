@@ -118,7 +118,8 @@ class FullHeapTest {
 
             assertThrows(
                     OutOfMemoryError.class,
-                    () -> AtomicExchange.serve(store.engine(), store.ballots(), store.due(), request, reply));
+                    () -> AtomicExchange.serve(
+                            store.engine(), store.ballots(), store.due(), new ContestedKeys(), request, reply));
 
             env.onWallClockRead(() -> {});
             assertFalse(ballast.isEmpty(), "an earlier copy has failed");

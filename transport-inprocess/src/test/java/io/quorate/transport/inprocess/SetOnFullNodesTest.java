@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.error.InDoubtException;
+import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
+import io.quorate.node.MemoryEngine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class SetOnFullNodesTest {
@@ -28,12 +32,38 @@ final class SetOnFullNodesTest {
             });
 
             assertTrue(full.getMessage().contains("full"), full::getMessage);
-            assertEquals(
-                    keys.size() - 1,
-                    client.atomic().getAll(keys).values().stream()
-                            .filter(one -> one.orElseThrow().found())
-                            .count());
+            final long found = client.atomic().getAll(keys).values().stream()
+                    .filter(one -> one.orElseThrow().found())
+                    .count();
+            assertTrue(
+                    found == keys.size() - 1 || (found == keys.size() && full instanceof InDoubtException),
+                    found + " of " + keys.size());
             assertTrue(client.atomic().delete("key0").applied());
+        }
+    }
+
+    @Test
+    void shouldCompleteASetByAGetWhenOnlyOneReplicaHadSpaceForIt() {
+        final AtomicInteger opened = new AtomicInteger();
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
+                        .engines((config, env) -> new MemoryEngine(
+                                env,
+                                config.placement().hash(),
+                                Integer.MAX_VALUE,
+                                opened.getAndIncrement() == 0 ? 1 << 24 : 1 << 20))
+                        .start();
+                QuorateClient client = cluster.client()) {
+            final AtomicInteger count = new AtomicInteger();
+            assertThrows(OverloadedException.class, () -> {
+                while (count.incrementAndGet() < 100_000) {
+                    client.put("key" + count, "value");
+                }
+            });
+            final String key = "k".repeat(200);
+            assertThrows(InDoubtException.class, () -> client.atomic().set(key, "value"));
+            cluster.node(2).pause();
+
+            assertEquals("value", client.atomic().get(key).text());
         }
     }
 }

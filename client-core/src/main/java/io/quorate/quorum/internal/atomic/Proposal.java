@@ -4,7 +4,6 @@ import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** One caller's operation on an atomic key. Drivers extend it by what they need to answer the caller. */
 public class Proposal extends Chain.Link<Proposal> {
@@ -36,9 +35,11 @@ public class Proposal extends Chain.Link<Proposal> {
      * dropped. So no release takes its absence there for proof.
      */
     public final List<Version> attempts() {
-        return hasSkippedPrepare && !attempts.isEmpty()
-                ? Stream.concat(Stream.of(Version.NONE), attempts.stream()).toList()
-                : List.copyOf(attempts);
+        final List<Version> all = new ArrayList<>(attempts);
+        if (hasSkippedPrepare && !attempts.isEmpty()) {
+            all.add(0, Version.NONE);
+        }
+        return List.copyOf(all);
     }
 
     final boolean hasAttemptAbove(final Version version) {

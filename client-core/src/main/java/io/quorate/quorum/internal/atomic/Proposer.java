@@ -131,11 +131,10 @@ public final class Proposer implements KeyMachine {
     /** Also in place of a step on a base that was kept, since another client may have written since. */
     private boolean triesShortSet(final KeyEffects out) {
         if (stage instanceof Stage.ClearedToSet cleared) {
+            final List<Proposal> sets = new ArrayList<>(cleared.sets());
+            sets.removeIf(set -> !waiting.contains(set));
             stage = Stage.Ready.CLEARED;
-            return begins(
-                    ShortSet.ordered(
-                            cleared.sets().stream().filter(waiting::contains).toList(), cleared.read(), out),
-                    out);
+            return begins(ShortSet.ordered(sets, cleared.read(), out), out);
         }
         final boolean isAmidRound = stage == Stage.Ready.CLEARED
                 || !open.isEmpty()
@@ -503,7 +502,7 @@ public final class Proposer implements KeyMachine {
             ended.proposals().forEach(proposal -> proposal.removeAttempt(withdrawn));
         }
         if (ended instanceof Stage.Setting set && out.nowNs() - set.deadlineNs() < 0) {
-            onSetRefused(set, out);
+            onSetFailed(set, failed.error(), out);
             return;
         }
         for (final Proposal proposal : ended.proposals()) {
@@ -515,8 +514,12 @@ public final class Proposer implements KeyMachine {
         pause(out);
     }
 
-    /** Replicas refuse short sets while others need the key. Any other failure meets the next phases too, which report it. */
-    private void onSetRefused(final Stage.Setting ended, final KeyEffects out) {
+    /** Replicas refuse short sets while others need the key. Any other failure meets a round too, which reports it. */
+    private void onSetFailed(final Stage.Setting ended, final QuorateException error, final KeyEffects out) {
+        if (error.retryable()) {
+            stage = Stage.Ready.CLEARED;
+            return;
+        }
         lastError = null;
         contention.onRivals(0, out);
         stage = ShortSet.isOrdered(ended.attempt()) ? Stage.Ready.CLEARED : Stage.Ready.CHOOSING;

@@ -1,5 +1,6 @@
 package io.quorate.quorum.internal.atomic;
 
+import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaRequest;
 import java.util.List;
 import java.util.Objects;
@@ -92,11 +93,17 @@ public final class Reader implements KeyMachine {
         found = read;
         if (read.isWon()) {
             answer(open, read, out);
-        } else if (!read.showsOpenRound()) {
+        } else if (!read.showsOpenRound() || (round == null && isOfShortSet(read))) {
             begin(Phase.accept(read.version(), read.state()), open, out);
         } else {
             awaitWriter(open, out);
         }
+    }
+
+    /** Such a state is written back even below a promise. Full replicas that have no record of the key would refuse a round. */
+    private static boolean isOfShortSet(final PhaseResult.Answered read) {
+        final byte[] state = read.state();
+        return state != null && AtomicStates.isOfShortSet(state, read.version().timestamp());
     }
 
     private void answer(final Proposal open, final PhaseResult.Answered chosen, final KeyEffects out) {

@@ -77,7 +77,7 @@ final class SetBugTest {
                 in("AtomicExchange", "contested.addForRound(keyHash, floor.wallMs());", "")),
         READ_COUNTS_FOR_LATER_SETS(
                 "shouldLeaveASetOutOfAnOrderedOneWhenItWasCalledAfterTheRead",
-                in("Proposer", "cleared.sets().stream()", "nextRound().stream()")),
+                in("Proposer", "cleared.sets()", "nextRound()")),
         ORDERED_SET_BELOW_ITS_READ(
                 "shouldPrepareWhenItsBallotCannotPassWhatItHasRead",
                 in("ShortSet", "&& ballot.compareTo(read.version()) > 0", "")),

@@ -114,6 +114,7 @@ final class SetsIT {
         }
     }
 
+    @Test
     void shouldWriteAValueThatExpiresWhenTheCommandHasATtl() {
         final Cli.Result set = Cli.run(
                 "atomic", "set", "--ttl=5m", "--timeout=30s", "code", "4711", "--target=quorate://" + nodes.target());
