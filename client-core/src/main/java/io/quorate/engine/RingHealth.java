@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The health of the client's view of the ring; a snapshot.
  *
- * @param healthy whether the ring was confirmed recently, nothing contradicts it, and no thread of the client is stuck
+ * @param healthy whether the ring was confirmed recently, nothing contradicts it, the client's clock is not far ahead, and no thread of the client is stuck
  * @param problem why it is not healthy, or null
  * @param warning what operators should know of members that work, for example that a store is nearly full, or that
  *     a server may lose writes in a crash; or null

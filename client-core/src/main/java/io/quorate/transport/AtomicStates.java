@@ -1,5 +1,6 @@
 package io.quorate.transport;
 
+import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -141,5 +142,34 @@ public final class AtomicStates {
                 .putLong(purgedUpTo)
                 .putLong(-1)
                 .array();
+    }
+
+    /**
+     * Moves a state back in time. Its value keeps the time that it had left when it was written, and its lineage knows nothing.
+     *
+     * @param state the value of a state
+     * @param from the state's timestamp
+     * @param to a lower one, which the state gets
+     * @return a copy; the same array if its format is not known
+     */
+    public static byte[] redated(final byte[] state, final long from, final long to) {
+        if (state.length <= ATTEMPT_COUNT_AT || state[0] != FORMAT) {
+            return state;
+        }
+        final int length = Math.max(0, valueLength(state));
+        final ByteBuffer out = ByteBuffer.allocate(ATTEMPT_COUNT_AT + 1 + length)
+                .put(state, 0, FLOOR_AT)
+                .putLong(to - 1)
+                .putLong(-1)
+                .put((byte) 0)
+                .put(state, state.length - length, length);
+        final long written = valueLength(state) < 0 ? from : valueTimestamp(state);
+        if (Long.compareUnsigned(valueTimestamp(state), to) > 0) {
+            out.putLong(HAS_VALUE_AT + 1, to);
+        }
+        if (Long.compareUnsigned(written, to) > 0 && expiresAtMs(state) != NEVER) {
+            out.putLong(1, expiresAtMs(state) - HybridLogicalClock.wallMsOf(written - to));
+        }
+        return out.array();
     }
 }

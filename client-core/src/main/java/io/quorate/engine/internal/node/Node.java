@@ -544,7 +544,8 @@ public final class Node {
                 lastProblem(),
                 trust.noVote(),
                 replyLatency,
-                space());
+                space(),
+                clock().offsetMs());
     }
 
     private void onConnected(final Route by, final @Nullable String warning) {

@@ -2,12 +2,13 @@ package io.quorate.engine.internal.node;
 
 import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.time.Env;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
  * What a node's wall clock said lately.
  *
- * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None.
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None for operations.
  */
 public final class NodeClock {
 
@@ -34,7 +35,7 @@ public final class NodeClock {
 
     /** Takes the clock in a reply that has just arrived. */
     public void heard(final long wallMs, final long nowNs, final long replyNs) {
-        if (nowNs - heardNs >= SAMPLE_GAP_NS && wallMs != UNKNOWN && replyNs <= MAX_REPLY_NS) {
+        if (nowNs - heardNs >= SAMPLE_GAP_NS && wallMs != UNKNOWN) {
             keep(wallMs, nowNs, replyNs);
         }
     }
@@ -48,9 +49,20 @@ public final class NodeClock {
 
     /** The latest that it can say now, or {@link #UNKNOWN}. {@code nowMs} is this client's wall clock. */
     public synchronized long latestMs(final long nowNs, final long nowMs) {
-        final boolean isUsable = nodeMs != UNKNOWN
-                && nowNs - heardNs < MAX_AGE_NS
-                && Clocks.haveKeptPace(nowMs - ownMs, nowNs - heardNs);
+        final boolean isUsable = isKnown(nowNs, nowMs) && heardNs - askedNs <= MAX_REPLY_NS;
         return isUsable ? nodeMs + TimeUnit.NANOSECONDS.toMillis(nowNs - askedNs) : UNKNOWN;
+    }
+
+    /** How far it is ahead of this client's clock, or if negative behind. A slow reply makes it seem closer, never further. */
+    public synchronized OptionalLong offsetMs() {
+        final long lowestMs = nodeMs - ownMs;
+        final long highestMs = lowestMs + TimeUnit.NANOSECONDS.toMillis(heardNs - askedNs);
+        return isKnown(env.nowNs(), env.wallMs())
+                ? OptionalLong.of(Math.max(lowestMs, Math.min(0, highestMs)))
+                : OptionalLong.empty();
+    }
+
+    private boolean isKnown(final long nowNs, final long nowMs) {
+        return nodeMs != UNKNOWN && nowNs - heardNs < MAX_AGE_NS && Clocks.haveKeptPace(nowMs - ownMs, nowNs - heardNs);
     }
 }

@@ -131,7 +131,8 @@ final class Failures {
                                 + ", and the key's newest version is dated "
                                 + dateOf(state.write().seenTimestamp())
                                 + "; they may be at most " + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS
-                                + " ms apart: correct the wrong clock" + list(answers),
+                                + " ms apart: correct the wrong clock. If all are right by now, see 'quorate cluster reset-clock --help'"
+                                + list(answers),
                         details(outcome, version, false, answers));
             case Decision.REPLICAS -> ofReplicas(facts, state, what, details(outcome, version, true, answers));
             default -> quorumNotMet(facts, state, what, details(outcome, version, true, answers));

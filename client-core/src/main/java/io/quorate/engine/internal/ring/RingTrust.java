@@ -137,7 +137,10 @@ final class RingTrust {
             why = "last confirmed " + TimeUnit.NANOSECONDS.toSeconds(agoNs) + " s ago, more than "
                     + TimeUnit.NANOSECONDS.toSeconds(STALE_NS) + " s";
         }
+        final ClockHealth clocks = ClockHealth.of(topology);
+        why = why == null ? clocks.problem() : why;
         final List<String> all = new ArrayList<>(warnings.values());
+        all.addAll(clocks.warnings());
         all.addAll(SpaceWatch.warningsOf(topology));
         if (clusterWarning != null) {
             all.add(clusterWarning);
