@@ -27,6 +27,10 @@ tests:
       - {series: 'quorate_node_allowed_bytes{node="c"}', values: "_x15 NaN NaN NaN NaN NaN NaN"}
       - {series: 'quorate_node_purge_blocked{node="a"}', values: "0x10 1x20"}
       - {series: 'quorate_node_purge_blocked{node="b"}', values: "1x30"}
+      - {series: 'quorate_node_clock_offset_seconds{node="a"}', values: "-6x30"}
+      - {series: 'quorate_node_clock_offset_seconds{node="b"}', values: "4x30"}
+      - {series: 'quorate_node_floor_lead_seconds{node="a"}', values: "0x30"}
+      - {series: 'quorate_node_floor_lead_seconds{node="b"}', values: "3600-60x30"}
       - {series: 'quorate_node_certificate_remaining_seconds{node="a"}', values: "1209599x30"}
       - {series: 'quorate_node_certificate_remaining_seconds{node="b"}', values: "1300000x30"}
       - {series: 'quorate_client_operations_total{instance="app", operation="get"}', values: "0+1000x30"}
@@ -51,6 +55,8 @@ tests:
           - {labels: '{alertname="QuorateNodeOverloaded", node="b"}', value: 1}
           - {labels: '{alertname="QuorateNodeNearlyFull", node="a"}', value: 1}
           - {labels: '{alertname="QuoratePurgeBlocked", node="b"}', value: 1}
+          - {labels: '{alertname="QuorateClockOff", node="a"}', value: 1}
+          - {labels: '{alertname="QuorateClockSetBack", node="b"}', value: 1}
           - {labels: '{alertname="QuorateNodeSlow", node="b"}', value: 1}
           - {labels: '{alertname="QuorateCertificateExpires", node="a"}', value: 1}
           - {labels: '{alertname="QuorateOperationsFail", instance="bad"}', value: 1}

@@ -53,6 +53,20 @@ groups:
         annotations:
           summary: "{{ $labels.node }} has been unable to purge dead atomic keys for 15 minutes"
           description: "Their records pile up. 'quorate ring' names the obstacle: see docs/capacity.md."
+      - alert: QuorateClockOff
+        expr: abs(quorate_node_clock_offset_seconds) > 5
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.node }} is {{ $value | humanizeDuration }} off the other members'"
+          description: "From 10 s on, writes are refused. Correct the clock: see docs/mistakes.md."
+      - alert: QuorateClockSetBack
+        expr: quorate_node_floor_lead_seconds > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.node }} refuses all atomic writes for another {{ $value | humanizeDuration }}"
+          description: "Its clock was set back. 'quorate ring' names the step: see docs/mistakes.md."
       - alert: QuorateNodeSlow
         expr: >
           histogram_quantile(0.99, sum by (node, le) (rate(quorate_node_requests_seconds_bucket{outcome="answered"}[5m]))) > 0.1

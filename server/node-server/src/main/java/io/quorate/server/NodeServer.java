@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,10 +51,12 @@ public final class NodeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeServer.class);
     private static final int MAX_PORTS_TRIED = 10;
     private static final long POLL_MS = 10;
+    private static final long TICK_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int TICKS_PER_CLOCK_CHECK = 10;
 
     private final NodeSettings settings;
     private final SystemEnv env = new SystemEnv("quorate-node-timer");
-    private final SystemEnv spaceTimer = new SystemEnv("quorate-node-space");
+    private final SystemEnv watchTimer = new SystemEnv("quorate-node-watch");
 
     // Set in this order while the node starts, and before any other thread sees it.
     private @Nullable RingSource source;
@@ -161,8 +164,21 @@ public final class NodeServer implements AutoCloseable {
         if (follower != null) {
             follower.follow(node);
         }
-        SpaceLog.watch(node, spaceTimer);
+        watch(node, sync);
         serveMetrics(node, server);
+    }
+
+    private void watch(final StorageNode watched, final StoreSync itsSync) {
+        final SpaceLog space = new SpaceLog(name());
+        final AtomicLong ticks = new AtomicLong();
+        watchTimer.start(() -> {
+            watchTimer.wakeAt(watchTimer.nowNs() + TICK_NS);
+            space.check(watched.space(), watchTimer.nowNs());
+            if (ticks.incrementAndGet() % TICKS_PER_CLOCK_CHECK == 0) {
+                itsSync.compareClocks();
+            }
+        });
+        watchTimer.wakeAt(watchTimer.nowNs());
     }
 
     private NodeConfig joinRing(final NodeConfig own) throws NodeStartException, InterruptedException {
@@ -287,7 +303,7 @@ public final class NodeServer implements AutoCloseable {
         final boolean wasInterrupted = Thread.interrupted();
         close(server, GrpcNodeServer::close);
         close(metrics, MetricsEndpoint.Running::close);
-        spaceTimer.close();
+        watchTimer.close();
         close(follower, RingFollower::close);
         close(source, RingSource::close);
         close(sync, StoreSync::close);

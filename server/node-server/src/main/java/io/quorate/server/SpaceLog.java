@@ -2,7 +2,6 @@ package io.quorate.server;
 
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeSpace;
-import io.quorate.time.Env;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +17,6 @@ final class SpaceLog {
     /** The node's logger, whose INFO lines {@code quorate node} shows by default. */
     private static final Logger LOG = LoggerFactory.getLogger(StorageNode.class);
 
-    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int NOT_FULL_PERCENT = 95;
     private static final int ENOUGH_SPACE_PERCENT = 75;
@@ -30,16 +28,6 @@ final class SpaceLog {
 
     SpaceLog(final String name) {
         this.name = name;
-    }
-
-    /** Checks a node until the timer is closed. */
-    static void watch(final StorageNode node, final Env timer) {
-        final SpaceLog log = new SpaceLog(node.config().selfName());
-        timer.start(() -> {
-            timer.wakeAt(timer.nowNs() + PERIOD_NS);
-            log.check(node.space(), timer.nowNs());
-        });
-        timer.wakeAt(timer.nowNs());
     }
 
     void check(final NodeSpace space, final long nowNs) {

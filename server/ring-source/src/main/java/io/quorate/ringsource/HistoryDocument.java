@@ -53,6 +53,9 @@ public final class HistoryDocument {
         if (history.confirmedFloor() != 0) {
             out.addProperty("confirmedFloor", HexFormat.of().toHexDigits(history.confirmedFloor()));
         }
+        if (history.clockReset() != 0) {
+            out.addProperty("clockReset", HexFormat.of().toHexDigits(history.clockReset()));
+        }
         final JsonArray stores = new JsonArray();
         for (final StoreRecord store : record.stores()) {
             final JsonObject one = new JsonObject();
@@ -96,7 +99,8 @@ public final class HistoryDocument {
                             in.has("allowsAtomicKeys")
                                     && in.get("allowsAtomicKeys").getAsBoolean(),
                             optionalTimestamp(in, "plainPurgedUpTo"),
-                            optionalTimestamp(in, "confirmedFloor")),
+                            optionalTimestamp(in, "confirmedFloor"),
+                            optionalTimestamp(in, "clockReset")),
                     stores);
         } catch (final JsonParseException
                 | IllegalStateException

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param plainPurgedUpTo like {@code purgedUpTo}, for plain keys alone. Older releases know only the other limit, so 0
  *     means whatever that says of plain keys
  * @param confirmedFloor every member has stored a {@code purgedUpTo} of at least this, and so refuses such ballots; or 0
+ * @param clockReset the number of the latest reset of the clock, or 0. Only a reset lowers the purge limits, so those of the higher number count
  */
 public record ClusterHistory(
         UUID id,
@@ -31,7 +32,8 @@ public record ClusterHistory(
         long lossAcceptedMs,
         boolean allowsAtomicKeys,
         long plainPurgedUpTo,
-        long confirmedFloor) {
+        long confirmedFloor,
+        long clockReset) {
 
     /** Nothing is known. */
     public static final ClusterHistory UNKNOWN = new ClusterHistory(new UUID(0, 0), Origin.PROPOSED, 0, 0, 0, false);
@@ -55,6 +57,30 @@ public record ClusterHistory(
             throw new IllegalArgumentException(
                     "writeQuorum=" + writeQuorum + " must be 0 to " + RingConfig.MAX_REPLICATION_FACTOR);
         }
+    }
+
+    /**
+     * Creates a history whose clock was never reset.
+     *
+     * @param id as above
+     * @param origin as above
+     * @param writeQuorum as above
+     * @param purgedUpTo as above
+     * @param lossAcceptedMs as above
+     * @param allowsAtomicKeys as above
+     * @param plainPurgedUpTo as above
+     * @param confirmedFloor as above
+     */
+    public ClusterHistory(
+            final UUID id,
+            final Origin origin,
+            final int writeQuorum,
+            final long purgedUpTo,
+            final long lossAcceptedMs,
+            final boolean allowsAtomicKeys,
+            final long plainPurgedUpTo,
+            final long confirmedFloor) {
+        this(id, origin, writeQuorum, purgedUpTo, lossAcceptedMs, allowsAtomicKeys, plainPurgedUpTo, confirmedFloor, 0);
     }
 
     /**
@@ -101,7 +127,15 @@ public record ClusterHistory(
     public ClusterHistory withWriteQuorum(final int declared) {
         final int lowest = writeQuorum == 0 || declared == 0 ? writeQuorum + declared : Math.min(writeQuorum, declared);
         return new ClusterHistory(
-                id, origin, lowest, purgedUpTo, lossAcceptedMs, allowsAtomicKeys, plainPurgedUpTo, confirmedFloor);
+                id,
+                origin,
+                lowest,
+                purgedUpTo,
+                lossAcceptedMs,
+                allowsAtomicKeys,
+                plainPurgedUpTo,
+                confirmedFloor,
+                clockReset);
     }
 
     /**
@@ -120,7 +154,8 @@ public record ClusterHistory(
                 lossAcceptedMs,
                 allowsAtomicKeys,
                 plainPurgedUpTo,
-                confirmedFloor);
+                confirmedFloor,
+                clockReset);
     }
 
     /**
@@ -152,7 +187,50 @@ public record ClusterHistory(
                 lossAcceptedMs,
                 allowsAtomicKeys,
                 PurgeLimits.max(plainPurged, plainPurgedUpTo),
-                PurgeLimits.max(confirmed, confirmedFloor));
+                PurgeLimits.max(confirmed, confirmedFloor),
+                clockReset);
+    }
+
+    /**
+     * Records a reset of the clock, unless it or a later one is known.
+     *
+     * @param number identifies it
+     * @param timestamp the present time; purge limits above it are lowered to it
+     * @return the changed copy
+     */
+    public ClusterHistory withClockReset(final long number, final long timestamp) {
+        final long limit = PurgeLimits.of(timestamp, plainPurgedUpTo != 0);
+        // After a reset that was given up, members differ in their floors. So all must confirm one anew.
+        final long confirmed = PurgeLimits.min(confirmedFloor, 1);
+        return number <= clockReset
+                ? this
+                : new ClusterHistory(
+                        id,
+                        origin,
+                        writeQuorum,
+                        PurgeLimits.min(purgedUpTo, limit),
+                        lossAcceptedMs,
+                        allowsAtomicKeys,
+                        PurgeLimits.min(plainPurgedUpTo, limit),
+                        confirmed,
+                        number);
+    }
+
+    private ClusterHistory withLimitsOf(final ClusterHistory other) {
+        if (other.clockReset == clockReset) {
+            return withLimits(other.purgedUpTo, other.plainPurgedUpTo, other.confirmedFloor);
+        }
+        final ClusterHistory later = other.clockReset > clockReset ? other : this;
+        return new ClusterHistory(
+                id,
+                origin,
+                writeQuorum,
+                later.purgedUpTo,
+                lossAcceptedMs,
+                allowsAtomicKeys,
+                later.plainPurgedUpTo,
+                later.confirmedFloor,
+                later.clockReset);
     }
 
     /**
@@ -170,7 +248,8 @@ public record ClusterHistory(
                 Math.max(lossAcceptedMs, atMs),
                 allowsAtomicKeys,
                 plainPurgedUpTo,
-                confirmedFloor);
+                confirmedFloor,
+                clockReset);
     }
 
     /**
@@ -180,16 +259,15 @@ public record ClusterHistory(
      * @return a copy with this ID and the facts of both
      */
     public ClusterHistory withFactsOf(final ClusterHistory other) {
-        final ClusterHistory both = withWriteQuorum(other.writeQuorum)
-                .withLimits(other.purgedUpTo, other.plainPurgedUpTo, other.confirmedFloor)
-                .withLoss(other.lossAcceptedMs);
+        final ClusterHistory both =
+                withWriteQuorum(other.writeQuorum).withLimitsOf(other).withLoss(other.lossAcceptedMs);
         return other.allowsAtomicKeys ? both.withAtomicKeys() : both;
     }
 
     /** {@return a copy in which an operator has turned atomic keys on} */
     public ClusterHistory withAtomicKeys() {
         return new ClusterHistory(
-                id, origin, writeQuorum, purgedUpTo, lossAcceptedMs, true, plainPurgedUpTo, confirmedFloor);
+                id, origin, writeQuorum, purgedUpTo, lossAcceptedMs, true, plainPurgedUpTo, confirmedFloor, clockReset);
     }
 
     /** {@return whether nodes serve atomic keys. An ID proves that all members have run a release that can} */

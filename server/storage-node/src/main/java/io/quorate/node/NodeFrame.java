@@ -89,10 +89,10 @@ public final class NodeFrame {
      */
     public void announce(final ReplicaRequest request) {
         if (ReplicaRequest.isAtomic(request.kind())) {
-keys.addAtomic(request.keyOffset(), request.keyLength());
-} else {
-keys.add(request.keyOffset(), request.keyLength(), request.kind() != ReplicaRequest.READ_VERSION);
-}
+            keys.addAtomic(request.keyOffset(), request.keyLength());
+        } else {
+            keys.add(request.keyOffset(), request.keyLength(), request.kind() != ReplicaRequest.READ_VERSION);
+        }
     }
 
     /** Brings the records of the announced requests into the processor's cache, all at once. */

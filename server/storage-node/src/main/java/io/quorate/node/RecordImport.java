@@ -5,11 +5,15 @@ import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingState;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +35,16 @@ public final class RecordImport {
      * @param isRetryable whether the same records may be accepted later
      */
     public record Refusal(String reason, boolean isRetryable) {}
+
+    /** What has become of a record. */
+    public enum Effect {
+        /** The node had this version already. */
+        EQUAL,
+        /** The node has taken it. */
+        STORED,
+        /** The node has kept a newer version. */
+        KEPT_NEWER
+    }
 
     private static final Refusal OUT_OF_MEMORY = new Refusal("it is out of memory", true);
 
@@ -67,28 +81,65 @@ public final class RecordImport {
             final String fingerprint,
             final List<PeerEntry> records,
             final Consumer<@Nullable Refusal> callback) {
-        take(epoch, fingerprint, records, record -> false, callback);
+        take(epoch, fingerprint, records, false, (refusal, effects) -> callback.accept(refusal));
     }
 
     /**
-     * Like {@link #take}, for a backup of the node's own cluster: refuses all records if one {@link #mayBeDeleted}.
+     * Stores records, and tells what has become of each. Does not block.
      *
-     * @param epoch as for {@link #take}
-     * @param fingerprint as for {@link #take}
-     * @param records as for {@link #take}
-     * @param callback as for {@link #take}
+     * @param epoch epoch of the ring by which the sender has placed the keys
+     * @param fingerprint that ring's fingerprint
+     * @param records at most {@link #MAX_RECORDS}
+     * @param refusesDeleted whether to act like {@link #takeUnlessDeleted}
+     * @param callback called once, on any thread. The effects count only without a refusal
+     */
+    public void take(
+            final long epoch,
+            final String fingerprint,
+            final List<PeerEntry> records,
+            final boolean refusesDeleted,
+            final BiConsumer<@Nullable Refusal, List<Effect>> callback) {
+        final Refusal ofRecords = check(records);
+        final Refusal refusal = ofRecords == null ? check(epoch, fingerprint) : ofRecords;
+        if (refusal != null) {
+            callback.accept(refusal, List.of());
+            return;
+        }
+        // Check again: a change of members that began meanwhile may have moved these keys without the records.
+        final Tally tally = new Tally(
+                records.size(),
+                (failed, effects) -> callback.accept(failed == null ? check(epoch, fingerprint) : failed, effects));
+        // A write that never ends would hold up every purge.
+        try {
+            if (refusesDeleted
+                    && records.stream()
+                            .anyMatch(record ->
+                                    mayBeDeleted(record, node.store().ballots().get(), node.wallMs()))) {
+                tally.fail(new Refusal("it has purged atomic keys since the backups were checked", false));
+            } else {
+                IntStream.range(0, records.size())
+                        .forEach(index -> tally.write(index, markedIfForgotten(records.get(index))));
+            }
+        } catch (final OutOfMemoryError e) {
+            tally.fail(OUT_OF_MEMORY);
+        }
+        tally.ended();
+    }
+
+    /**
+     * Like {@link #take(long, String, List, Consumer)}, for a backup of the node's own cluster: refuses all records if one {@link #mayBeDeleted}.
+     *
+     * @param epoch as for {@link #take(long, String, List, Consumer)}
+     * @param fingerprint as for {@link #take(long, String, List, Consumer)}
+     * @param records as for {@link #take(long, String, List, Consumer)}
+     * @param callback as for {@link #take(long, String, List, Consumer)}
      */
     public void takeUnlessDeleted(
             final long epoch,
             final String fingerprint,
             final List<PeerEntry> records,
             final Consumer<@Nullable Refusal> callback) {
-        take(
-                epoch,
-                fingerprint,
-                records,
-                record -> mayBeDeleted(record, node.store().ballots().get(), node.wallMs()),
-                callback);
+        take(epoch, fingerprint, records, true, (refusal, effects) -> callback.accept(refusal));
     }
 
     /**
@@ -116,44 +167,6 @@ public final class RecordImport {
         return node.store().ballots().horizonMs();
     }
 
-    private void take(
-            final long epoch,
-            final String fingerprint,
-            final List<PeerEntry> records,
-            final Predicate<PeerEntry> isDoubtful,
-            final Consumer<@Nullable Refusal> callback) {
-        final Refusal ofRecords = check(records);
-        final Refusal refusal = ofRecords == null ? check(epoch, fingerprint) : ofRecords;
-        if (refusal != null) {
-            callback.accept(refusal);
-            return;
-        }
-        // Before the floor is read, as for a client's write.
-        final InFlight.Group inFlight = node.store().ballots().beginWrite();
-        if (records.stream().anyMatch(isDoubtful)) {
-            inFlight.leave();
-            callback.accept(new Refusal("it has purged atomic keys since the backups were checked", false));
-            return;
-        }
-        // Counts as a pull: no tombstone may be purged while older versions are in flight.
-        node.store().pulls().begin();
-        final Tally tally = new Tally(records.size() + 1, failed -> {
-            node.store().pulls().end();
-            inFlight.leave();
-            // Check again: a change of members that began meanwhile may have moved these keys without the records.
-            callback.accept(failed == null ? check(epoch, fingerprint) : failed);
-        });
-        for (final PeerEntry record : records) {
-            try {
-                node.store().put(markedIfForgotten(record), tally);
-            } catch (final OutOfMemoryError e) {
-                // Both steps copy the value. A write that never ends would hold up every purge.
-                tally.failed(OUT_OF_MEMORY);
-            }
-        }
-        tally.ended();
-    }
-
     /** Later states of the key may have been purged. The restored one must not deny that their changes were applied. */
     private PeerEntry markedIfForgotten(final PeerEntry record) {
         final long purgedUpTo = node.store().ballots().get();
@@ -168,7 +181,8 @@ public final class RecordImport {
                 AtomicStates.forgottenUpTo(purgedUpTo, record.value()));
     }
 
-    private @Nullable Refusal check(final long epoch, final String fingerprint) {
+    @Nullable
+    Refusal check(final long epoch, final String fingerprint) {
         final RingState ring = node.ringState();
         if (ring.epoch() != epoch || !fingerprint.equals(ring.fingerprintText())) {
             return new Refusal(
@@ -218,34 +232,61 @@ public final class RecordImport {
     }
 
     /** Waits for the writes of a call, and keeps the first failure. */
-    private static final class Tally implements ReplySink {
-        private final AtomicInteger left;
+    private final class Tally {
+
+        private final AtomicInteger left = new AtomicInteger(1);
         private final AtomicReference<@Nullable Refusal> failure = new AtomicReference<>();
-        private final Consumer<@Nullable Refusal> callback;
+        private final List<Effect> effects;
+        private final BiConsumer<@Nullable Refusal, List<Effect>> callback;
+        private final InFlight.Group inFlight;
 
-        Tally(final int count, final Consumer<@Nullable Refusal> callback) {
-            this.left = new AtomicInteger(count);
+        Tally(final int count, final BiConsumer<@Nullable Refusal, List<Effect>> callback) {
+            this.effects = new ArrayList<>(Collections.nCopies(count, Effect.EQUAL));
             this.callback = callback;
+            // Before the floor is read, as for a client's write.
+            this.inFlight = node.store().ballots().beginWrite();
+            // Counts as a pull: no tombstone may be purged while older versions are in flight.
+            node.store().pulls().begin();
         }
 
-        @Override
-        public void onReply(final NodeReply reply) {
-            ended();
+        void write(final int index, final PeerEntry record) {
+            left.incrementAndGet();
+            try {
+                node.store().put(record, sinkOf(index));
+            } catch (final OutOfMemoryError e) {
+                fail(OUT_OF_MEMORY);
+                ended();
+            }
         }
 
-        @Override
-        public void onFailure(final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
-            failed(new Refusal(detail == null ? "a store failed" : detail, fate != ReplicaListener.REFUSED));
+        private ReplySink sinkOf(final int index) {
+            return new ReplySink() {
+                @Override
+                public void onReply(final NodeReply reply) {
+                    if (reply.result() != ReplicaReply.EQUAL) {
+                        effects.set(index, reply.result() == ReplicaReply.STORED ? Effect.STORED : Effect.KEPT_NEWER);
+                    }
+                    ended();
+                }
+
+                @Override
+                public void onFailure(
+                        final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
+                    fail(new Refusal(detail == null ? "a store failed" : detail, fate != ReplicaListener.REFUSED));
+                    ended();
+                }
+            };
         }
 
-        void failed(final Refusal refusal) {
+        void fail(final Refusal refusal) {
             failure.compareAndSet(null, refusal);
-            ended();
         }
 
         void ended() {
             if (left.decrementAndGet() == 0) {
-                callback.accept(failure.get());
+                node.store().pulls().end();
+                inFlight.leave();
+                callback.accept(failure.get(), effects);
             }
         }
     }

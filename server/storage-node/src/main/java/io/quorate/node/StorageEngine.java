@@ -35,6 +35,12 @@ public interface StorageEngine extends AutoCloseable {
      */
     int FLAG_IF_HELD = 1 << 17;
 
+    /**
+     * Flag of a {@link #store} that only the node itself sets: it also replaces a higher version of the same writer. An engine may ignore it.
+     * The node then drops that version first, so a crash in between loses the key.
+     */
+    int FLAG_REDATE = 1 << 18;
+
     /** The detail of a refusal because of {@link #FLAG_IF_HELD}. */
     String MAY_BE_DELETED = "the version is so old that the key may have been deleted since";
 

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.ServedRing;
 import io.quorate.node.internal.store.LocalStore;
@@ -154,7 +155,8 @@ public final class StorageNode implements AutoCloseable {
         final RequestValidator checks = frame == null ? validator : frame.validator();
         if (checks.admitsStore(request, reply, current.epoch)
                 && current.admits(request, reply, true)
-                && admitsName(request, reply)) {
+                && admitsName(request, reply)
+                && (!isDatedByItsSender(request) || store.clocks().admits(request, reply))) {
             if (request.kind() == ReplicaRequest.REPAIR
                     || (request.flags() & (ReplicaRequest.FLAG_TOMBSTONE | ReplicaRequest.FLAG_PURGE)) != 0) {
                 reply.allow(Reserve.PART);
@@ -164,13 +166,22 @@ public final class StorageNode implements AutoCloseable {
         }
     }
 
+    /** Repairs and purges name a version that exists. Clients of the plain contract may use another unit of time. */
+    private static boolean isDatedByItsSender(final ReplicaRequest store) {
+        return store.kind() == ReplicaRequest.STORE
+                && store.ringEpoch() != 0
+                && (store.flags() & ReplicaRequest.FLAG_PURGE) == 0;
+    }
+
     private void handleAtomic(final ReplicaRequest request, final NodeReply reply, final ServedRing current) {
         final int flags =
                 takesShortSets && request.kind() == ReplicaRequest.ACCEPT ? ReplicaRequest.FLAG_UNPREPARED : 0;
         final NodeFrame frame = reply.openFrame();
- final RequestValidator checks = frame == null ? validator : frame.validator();
- // Every atomic request includes a read. So it is not admitted as a write, which a joining node would accept.
-        if (!checks.admitsAtomic(request, reply, current.epoch, flags) || !current.admits(request, reply, false)) {
+        final RequestValidator checks = frame == null ? validator : frame.validator();
+        // Every atomic request includes a read. So it is not admitted as a write, which a joining node would accept.
+        if (!checks.admitsAtomic(request, reply, current.epoch, flags)
+                || !current.admits(request, reply, false)
+                || (ReplicaRequest.mayWrite(request) && !store.clocks().admits(request, reply))) {
             return;
         }
         final String refusal = hasClusterAtomicKeys ? whyNoAtomicKeys : ATOMIC_KEYS_ARE_OFF;
@@ -367,6 +378,16 @@ public final class StorageNode implements AutoCloseable {
         return env.wallMs();
     }
 
+    /** {@return for how long it refuses all atomic writes because its clock was set back, in milliseconds; usually 0} */
+    public long floorLeadMs() {
+        return store.ballots().leadMs();
+    }
+
+    /** {@return how far a write's version may be behind its clock, in milliseconds} */
+    public long maxBehindMs() {
+        return store.ballots().maxAgeMs();
+    }
+
     /**
      * Tells a listener of every answer from now on. Without one, requests are not timed.
      *
@@ -414,6 +435,16 @@ public final class StorageNode implements AutoCloseable {
                         null,
                         "1 if dead atomic keys cannot be purged, else 0. 'quorate ring' tells why.",
                         () -> store.purgeObstacle() == null ? 0 : 1),
+                NodeMeter.gauge(
+                        "quorate.node.clock.offset",
+                        "seconds",
+                        "How far the node's clock is ahead of the median of all members; negative if it is behind.",
+                        () -> store.clocks().offsetMs() / 1e3),
+                NodeMeter.gauge(
+                        "quorate.node.floor.lead",
+                        "seconds",
+                        "For how long the node refuses all atomic writes, because its clock was set back; else 0.",
+                        () -> floorLeadMs() / 1e3),
                 NodeMeter.counter(
                         "quorate.node.pulled.writes",
                         "Writes that the node lacked and has pulled: in repairs, rebuilds and changes of members.",
@@ -454,6 +485,13 @@ public final class StorageNode implements AutoCloseable {
 
     void setClusterHasAtomicKeys(final boolean hasAtomicKeys) {
         hasClusterAtomicKeys = hasAtomicKeys;
+    }
+
+    /** Null without a {@link StoreSync}. */
+    @Nullable
+    StoreHistory history() {
+        final PeerProtocol current = sync;
+        return current == null ? null : current.history();
     }
 
     StorageEngine engine() {

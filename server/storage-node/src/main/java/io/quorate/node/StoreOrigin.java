@@ -73,7 +73,8 @@ public final class StoreOrigin {
      */
     public static Map<String, String> factsOfBackup(final StoreFacts facts) {
         final Map<String, String> kept = new TreeMap<>();
-        for (final String name : List.of(ServedEpoch.FACT, StoredRing.MEMBERS_FACT, StoreHistory.FACT)) {
+        for (final String name :
+                List.of(ServedEpoch.FACT, StoredRing.MEMBERS_FACT, StoreHistory.FACT, StoreHistory.RESET_FACT)) {
             final String value = facts.recall(name);
             if (value != null) {
                 kept.put(name, value);
@@ -136,6 +137,11 @@ public final class StoreOrigin {
     /** {@return the highest timestamp of an atomic key's record that may have been purged by the time of this data, or 0} */
     public long atomicPurgedUpTo() {
         return history == null ? 0 : history.purgedUpTo();
+    }
+
+    /** {@return the number of the latest reset of the clock by the time of this data, or 0} */
+    public long clockReset() {
+        return history == null ? 0 : history.clockReset();
     }
 
     /** {@return whether the last node that ran on this data may have been of a release without atomic keys} */

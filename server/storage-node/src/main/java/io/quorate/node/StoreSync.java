@@ -70,7 +70,7 @@ public final class StoreSync {
         history.declare(
                 ClientQuorums.declaredWriteQuorum(options, config.placement().replicationFactor()));
         final ClusterIdentity identity = new ClusterIdentity(store.engine(), roster, history);
-        final Peers peers = new Peers(network, roster, history, env);
+        final Peers peers = new Peers(network, roster, history, store.clocks(), env);
         this.handler = new PeerRequestHandler(store, ring, roster, history, identity, env);
         this.machine = new SyncMachine(store, ring, options, roster, history, peers, identity, source);
         ring.revokeAcceptance();
@@ -113,6 +113,11 @@ public final class StoreSync {
         machine.start();
     }
 
+    /** Asks the other members for their clocks, and does not wait. Call it regularly, to keep the node's clock offset up to date. */
+    public void compareClocks() {
+        machine.compareClocks();
+    }
+
     /** Stops pulling and calling peers. Whether the node votes does not change. */
     public void close() {
         machine.close();
@@ -138,6 +143,11 @@ public final class StoreSync {
         @Override
         public RepairState repair(final @Nullable RepairScope scope) {
             return machine.repair(scope);
+        }
+
+        @Override
+        public StoreHistory history() {
+            return history;
         }
 
         @Override

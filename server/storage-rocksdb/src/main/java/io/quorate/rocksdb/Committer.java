@@ -394,7 +394,11 @@ final class Committer implements Runnable {
         if (isDrop) {
             return drop(batch, store, slot, held, reply);
         }
-        final int order = compare(batch.record(store, sent), held);
+        final StoredRecord asked = batch.record(store, sent);
+        final boolean isRedating = (batch.requestFlags(store) & StorageEngine.FLAG_REDATE) != 0
+                && held.isThere()
+                && asked.writerId() == held.writerId();
+        final int order = isRedating ? 1 : compare(asked, held);
         if (StorageEngine.refusesLateValue(batch.requestFlags(store), held.state(), order > 0)) {
             batch.takeReply(store);
             refuse(reply, ReplicaListener.CODE_OVERLOADED, StorageEngine.MAY_BE_DELETED);

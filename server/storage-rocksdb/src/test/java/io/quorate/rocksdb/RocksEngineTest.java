@@ -5,13 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.ClockResetStep;
 import io.quorate.node.HashTree;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.StorageEngine;
+import io.quorate.node.StorageNode;
 import io.quorate.node.StoreRefusedException;
 import io.quorate.node.SyncMode;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.testkit.ForwardingEngine;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import java.math.BigInteger;
@@ -21,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
@@ -154,5 +163,41 @@ class RocksEngineTest {
         }
         Stores.contentOf(data)
                 .forEach((name, content) -> assertTrue(!name.endsWith(".log") || content.isEmpty(), name));
+    }
+
+    @Test
+    void shouldLoseNoRecordWhenTheOnlyReplicaIsRedatedWithoutItsDrop() throws Exception {
+        final Path data = temp.resolve("data");
+        final NodeConfig alone = NodeConfig.of("a:1", List.of(NodeDescriptor.of("a:1")));
+        final byte[] key = {'k'};
+        final List<PeerEntry> future = List.of(new PeerEntry(key, false, Long.MAX_VALUE, 7, key));
+        try (Stores store = Stores.open(data, alone)) {
+            final StorageNode node = new StorageNode(
+                    alone,
+                    new ForwardingEngine(store.engine) {
+                        @Override
+                        public void store(final ReplicaRequest request, final NodeReply reply) {
+                            if ((request.flags() & StorageEngine.FLAG_FORGET) == 0) {
+                                super.store(request, reply);
+                            } else {
+                                reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, "killed");
+                            }
+                        }
+                    },
+                    store.env);
+            for (final ClockResetStep.Kind kind : List.of(ClockResetStep.Kind.COPY, ClockResetStep.Kind.REDATE)) {
+                final CompletableFuture<Object> end = new CompletableFuture<>();
+                new ClockResetStep(kind, 1, 0, future)
+                        .applyTo(
+                                node, node.ringState().epoch(), node.ringState().fingerprintText(), end::complete);
+                end.get(1, TimeUnit.MINUTES);
+            }
+        }
+
+        try (Stores again = Stores.open(data, alone)) {
+            assertEquals("k", again.read("k"));
+            again.store("k", "later", 5);
+            assertEquals("later", again.read("k"));
+        }
     }
 }

@@ -190,7 +190,7 @@ public final class GrpcNodeServer implements AutoCloseable {
                 .maxConnectionIdle(options.maxConnectionIdleNs(), TimeUnit.NANOSECONDS)
                 .addTransportFilter(new StreamsPerConnection())
                 .addTransportFilter(new ConnectionShares(loops))
-                .addService(KvStoreMethods.service(handler))
+                .addService(KvStoreMethods.service(handler, node))
                 .addService(ReplicaMethods.service(node, handler, scans))
                 .addService(new RestoreService(node))
                 .addService(NodeStream.service(node, handler, options, clients))

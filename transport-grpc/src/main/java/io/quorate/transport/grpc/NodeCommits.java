@@ -1,20 +1,11 @@
 package io.quorate.transport.grpc;
 
-import io.grpc.ManagedChannel;
-import io.quorate.internal.files.BuildCommit;
 import io.quorate.internal.files.ReleaseNumber;
-import io.quorate.proto.kvstore.KVStoreGrpc;
-import io.quorate.proto.kvstore.RingStateRequest;
-import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.ring.NodeDescriptor;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,35 +62,8 @@ public final class NodeCommits {
     public static Map<String, Build> askBuilds(
             final GrpcTransport transport, final List<NodeDescriptor> nodes, final Duration timeout)
             throws InterruptedException {
-        final List<ManagedChannel> channels = new ArrayList<>();
-        try {
-            final List<Future<RingStateResponse>> answers = new ArrayList<>();
-            for (final NodeDescriptor node : nodes) {
-                final ManagedChannel channel = transport.newChannel(node, false, () -> {});
-                channels.add(channel);
-                answers.add(KVStoreGrpc.newFutureStub(channel)
-                        .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                        .getRingState(RingStateRequest.getDefaultInstance()));
-            }
-            final Map<String, Build> builds = new LinkedHashMap<>();
-            for (int i = 0; i < nodes.size(); i++) {
-                builds.put(nodes.get(i).name(), buildIn(answers.get(i)));
-            }
-            return builds;
-        } finally {
-            channels.forEach(ManagedChannel::shutdownNow);
-        }
-    }
-
-    private static Build buildIn(final Future<RingStateResponse> answer) throws InterruptedException {
-        try {
-            final RingStateResponse told = answer.get();
-            final String commit = told.getCommit();
-            // A peer's text ends up on a terminal.
-            return new Build(
-                    BuildCommit.isHash(commit) ? commit : null, ReleaseNumber.ofNode(told.getRelease(), commit));
-        } catch (final ExecutionException e) {
-            return Build.UNKNOWN;
-        }
+        final Map<String, Build> builds = new LinkedHashMap<>();
+        NodeReport.ask(transport, nodes, timeout).forEach((name, report) -> builds.put(name, report.build()));
+        return builds;
     }
 }

@@ -6,6 +6,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.quorate.internal.net.PeerText;
+import io.quorate.node.ClockResetStep;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RecordImport;
 import io.quorate.proto.kvstore.KVStoreGrpc;
@@ -14,8 +15,10 @@ import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.proto.v1.DescribeRequest;
 import io.quorate.proto.v1.DescribeResponse;
 import io.quorate.proto.v1.ImportRequest;
+import io.quorate.proto.v1.ImportResponse;
 import io.quorate.proto.v1.NodeInfo;
 import io.quorate.proto.v1.ReplicaGrpc;
+import io.quorate.proto.v1.ResetClockRequest;
 import io.quorate.proto.v1.RestoreGrpc;
 import io.quorate.proto.v1.ScanRequest;
 import io.quorate.proto.v1.ScanResponse;
@@ -60,6 +63,7 @@ public final class RestoreCalls implements AutoCloseable {
      * @param atomicPurgedUpTo no record of an atomic key with a higher timestamp has been purged; 0 if none has, or the
      *     release does not tell
      * @param hasAtomicKeys whether it has, or has had, such records; false if the release does not tell
+     * @param clockReset the number of the latest reset of the clock; 0 if there was none
      */
     public record Description(
             UUID store,
@@ -68,7 +72,30 @@ public final class RestoreCalls implements AutoCloseable {
             int maxKeyBytes,
             int maxValueBytes,
             long atomicPurgedUpTo,
-            boolean hasAtomicKeys) {
+            boolean hasAtomicKeys,
+            long clockReset) {
+
+        /**
+         * Describes a node whose clock was never reset.
+         *
+         * @param store as above
+         * @param history as above
+         * @param tombstoneGraceMs as above
+         * @param maxKeyBytes as above
+         * @param maxValueBytes as above
+         * @param atomicPurgedUpTo as above
+         * @param hasAtomicKeys as above
+         */
+        public Description(
+                final UUID store,
+                final @Nullable UUID history,
+                final long tombstoneGraceMs,
+                final int maxKeyBytes,
+                final int maxValueBytes,
+                final long atomicPurgedUpTo,
+                final boolean hasAtomicKeys) {
+            this(store, history, tombstoneGraceMs, maxKeyBytes, maxValueBytes, atomicPurgedUpTo, hasAtomicKeys, 0);
+        }
         /**
          * Describes a node without atomic keys.
          *
@@ -184,7 +211,8 @@ public final class RestoreCalls implements AutoCloseable {
                     said.getMaxKeyBytes(),
                     said.getMaxValueBytes(),
                     said.getAtomicPurgedUpTo(),
-                    said.getHasAtomicKeys());
+                    said.getHasAtomicKeys(),
+                    said.getClockReset());
         } catch (final IllegalArgumentException e) {
             throw new IOException("its history ID cannot be read", e);
         }
@@ -198,7 +226,7 @@ public final class RestoreCalls implements AutoCloseable {
      * @throws IOException if the node has not taken them all
      */
     public void write(final RingState ring, final List<PeerEntry> records) throws IOException {
-        write(ImportRequest.newBuilder(), ring, records);
+        importRecords(ring, records, false);
     }
 
     /**
@@ -209,20 +237,56 @@ public final class RestoreCalls implements AutoCloseable {
      * @throws IOException also if one of them {@link RecordImport#mayBeDeleted}; none is stored then
      */
     public void writeUnlessDeleted(final RingState ring, final List<PeerEntry> records) throws IOException {
-        write(ImportRequest.newBuilder().setRefuseDeleted(true), ring, records);
+        importRecords(ring, records, true);
     }
 
-    private void write(final ImportRequest.Builder builder, final RingState ring, final List<PeerEntry> records)
-            throws IOException {
-        builder.setRingEpoch(ring.epoch())
-                .setFingerprint(Objects.requireNonNull(ring.fingerprintText(), "the ring has no fingerprint"));
-        records.forEach(record -> builder.addEntries(RecordMessages.of(record)));
-        final ImportRequest request = builder.build();
-        sameStore(call("it is of a release that cannot restore: upgrade it", deadline -> RestoreGrpc.newBlockingStub(
-                                channel)
+    /**
+     * Like {@link #write}, and tells what has become of each record.
+     *
+     * @param ring as for {@link #write}
+     * @param records as for {@link #write}
+     * @param refusesDeleted whether to act like {@link #writeUnlessDeleted}
+     * @return an effect for each record; none if the node runs release 5 or earlier
+     * @throws IOException if the node has not taken them all
+     */
+    public List<RecordImport.Effect> importRecords(
+            final RingState ring, final List<PeerEntry> records, final boolean refusesDeleted) throws IOException {
+        final ImportRequest request = ImportRequest.newBuilder()
+                .setRefuseDeleted(refusesDeleted)
+                .setRingEpoch(ring.epoch())
+                .setFingerprint(fingerprintOf(ring))
+                .addAllEntries(records.stream().map(RecordMessages::of).toList())
+                .build();
+        final ImportResponse response = call(
+                "it is of a release that cannot restore: upgrade it", deadline -> RestoreGrpc.newBlockingStub(channel)
                         .withDeadline(deadline)
-                        .importRecords(request))
+                        .importRecords(request));
+        sameStore(response.getNode());
+        return response.getEffectsList().stream().map(RecordMessages::effectOf).toList();
+    }
+
+    /**
+     * Takes a step of a reset of the clock, and returns when it is durable.
+     *
+     * @param ring as for {@link #write}
+     * @param step its records are limited as for {@link #write}
+     * @throws IOException if the node has not taken it
+     */
+    public void resetClock(final RingState ring, final ClockResetStep step) throws IOException {
+        final ResetClockRequest request = RecordMessages.messageOf(step)
+                .setRingEpoch(ring.epoch())
+                .setFingerprint(fingerprintOf(ring))
+                .build();
+        sameStore(call(
+                        "it is of a release that cannot reset its clock: upgrade it",
+                        deadline -> RestoreGrpc.newBlockingStub(channel)
+                                .withDeadline(deadline)
+                                .resetClock(request))
                 .getNode());
+    }
+
+    private static String fingerprintOf(final RingState ring) {
+        return Objects.requireNonNull(ring.fingerprintText(), "the ring has no fingerprint");
     }
 
     private UUID sameStore(final NodeInfo node) throws IOException {

@@ -2,6 +2,7 @@ package io.quorate.testkit.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.ClusterHistory;
@@ -462,6 +463,10 @@ final class PurgeScriptsTest {
         nodes.forEach(node -> node.clock.jump(11 * 24 * HOUR_NS));
         repair(0);
         assertAllEmpty();
+        // After a jump of all clocks, a node refuses one write, and asks the others.
+        final TestRequest probe = TestRequest.of(ReplicaRequest.PREPARE, KEY, NONE, ballot());
+        nodes.subList(1, 3).forEach(node -> assertNull(node.ask(probe)));
+        runSeconds(1);
         final TestRequest resumed = TestRequest.of(ReplicaRequest.STORE, KEY, KEY, ballot());
         letDie(0, 1, 2);
         awaitPurge();

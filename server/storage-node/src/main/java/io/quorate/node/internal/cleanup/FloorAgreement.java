@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Raises the cluster's {@link BallotFloor}, and finds out how far all members have stored it. Every call carries the
  * history, so the handshakes of a pass spread the floor.
  *
- * <p>The floor never falls, so a wrong clock must not push it ahead. It stays a horizon behind the <em>slowest</em> clock,
+ * <p>Only an operator can lower the floor, so a wrong clock must not push it ahead. It stays a horizon behind the <em>slowest</em> clock,
  * and goes no further than the newest tombstone needs.
  *
  * <p>It is confirmed when all members have reported it in two passes. A store that replaces one of them after its second
@@ -36,6 +36,8 @@ final class FloorAgreement {
     /** The lowest floor that the members have reported in the last complete pass. */
     private long reportedFloor;
 
+    private long reportedReset;
+
     /** The floor rises in steps that are the same for all members, since each step costs every store a sync. */
     FloorAgreement(
             final LocalStore store, final StoreHistory history, final CurrentRing ring, final LongSupplier stepMs) {
@@ -52,6 +54,12 @@ final class FloorAgreement {
     /** Takes the handshakes of a pass. Returns whether records may be purged. */
     boolean advance(final Members members) {
         if (!isAgreed(members)) {
+            return false;
+        }
+        if (reportedReset != history.get().clockReset()) {
+            // These answers, and the last, may tell of floors that were lowered since.
+            reportedReset = history.get().clockReset();
+            reportedFloor = 0;
             return false;
         }
         long lowestFloor = history.get().purgedUpTo();
@@ -91,6 +99,10 @@ final class FloorAgreement {
         }
         if (!history.get().hasAtomicKeys() || history.hasMissedAPurge()) {
             return members.self() + " is out of date";
+        }
+        if (store.ballots().leadMs() > 0) {
+            // A reset of the clock copies records below this floor, which must still meet their tombstones.
+            return "the clock of " + members.self() + " was set back";
         }
         for (final String member : members.others()) {
             final String problem = problemOf(members.answers().get(member));

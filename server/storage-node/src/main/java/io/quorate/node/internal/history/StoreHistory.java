@@ -7,6 +7,7 @@ import io.quorate.node.StorageEngine;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.internal.history.StoreRoster.Phase;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -22,6 +23,9 @@ import java.util.function.Consumer;
 public final class StoreHistory {
     public static final String FACT = "history";
 
+    /** A fact of its own, since older releases drop the words that they do not know. */
+    public static final String RESET_FACT = "clock-reset";
+
     private static final String SEPARATOR = " ";
     private static final int PURGED = 3;
     private static final int LOSS = 4;
@@ -31,6 +35,7 @@ public final class StoreHistory {
     private static final int PLAIN_PURGED = 8;
     private static final int CONFIRMED_FLOOR = 9;
     private static final int FLOOR_AT_VOTE = 10;
+    private static final int CLOCK_RESET = 11;
 
     private final StoreFacts facts;
     private final Consumer<ClusterHistory> publisher;
@@ -41,10 +46,13 @@ public final class StoreHistory {
     /** The highest purge limit that this store has known as a voter. No floor is confirmed without every member's vote. */
     private long floorAtVote;
 
+    /** The latest reset of the clock after which this store had no version from the future. */
+    private long ownReset;
+
     /** Whether it has voted since it was opened. */
     private boolean hasVoted;
 
-    private Runnable onMissedPurge = () -> {};
+    private Runnable onNews = () -> {};
 
     /**
      * Reads what the store remembers, and records this start.
@@ -60,6 +68,7 @@ public final class StoreHistory {
         this.facts = engine.facts();
         this.publisher = publisher;
         final String text = facts.recall(FACT);
+        this.ownReset = Long.parseLong(Objects.requireNonNullElse(facts.recall(RESET_FACT), "0"));
         final boolean ranOnOlderRelease;
         if (text == null) {
             final UUID own = new UUID(engine.incarnationHigh(), engine.incarnationLow());
@@ -73,6 +82,9 @@ public final class StoreHistory {
             this.lossAtVoteMs = Long.parseLong(words[LOSS_AT_VOTE]);
             this.floorAtVote =
                     words.length > FLOOR_AT_VOTE ? Long.parseLong(words[FLOOR_AT_VOTE]) : history.purgedUpTo();
+            if (words.length <= CLOCK_RESET) {
+                this.history = history.withClockReset(ownReset, history.purgedUpTo());
+            }
             ranOnOlderRelease = Long.parseLong(words[BOOT]) < facts.bootCount() - 1;
         }
         // An older release purges tombstones without recording it, so assume that it has purged all that it could.
@@ -90,7 +102,8 @@ public final class StoreHistory {
                 Long.parseLong(words[LOSS]),
                 words.length > ATOMIC_KEYS && Boolean.parseBoolean(words[ATOMIC_KEYS]),
                 words.length > PLAIN_PURGED ? Long.parseLong(words[PLAIN_PURGED]) : 0,
-                words.length > CONFIRMED_FLOOR ? Long.parseLong(words[CONFIRMED_FLOOR]) : 0);
+                words.length > CONFIRMED_FLOOR ? Long.parseLong(words[CONFIRMED_FLOOR]) : 0,
+                words.length > CLOCK_RESET ? Long.parseLong(words[CLOCK_RESET]) : 0);
     }
 
     /**
@@ -182,18 +195,35 @@ public final class StoreHistory {
         change(raised.withConfirmedFloor(confirmedFloor), lossAtVoteMs);
     }
 
-    /** Whether atomic keys were purged without this store's data: it was rolled back, or its member had left. */
+    /** Whether atomic keys were purged, or the clock reset, without this store's data: it was rolled back, or its member had left. */
     public synchronized boolean hasMissedAPurge() {
         return isAheadOfVote(history);
     }
 
-    /** For a store that learns of it while it votes, as after the rollback of a whole machine. Called with this object locked. */
-    public synchronized void onMissedPurge(final Runnable listener) {
-        onMissedPurge = listener;
+    /** Tells a voter of a missed purge, as after the rollback of a whole machine, and of a reset, which the ring's source must record. Called with this object locked. */
+    public synchronized void onNews(final Runnable listener) {
+        onNews = listener;
     }
 
     private boolean isAheadOfVote(final ClusterHistory known) {
-        return Long.compareUnsigned(known.confirmedFloor(), floorAtVote) > 0;
+        return Long.compareUnsigned(known.confirmedFloor(), floorAtVote) > 0 || known.clockReset() > ownReset;
+    }
+
+    /** Whether the store may hold versions from the future, which would beat every write since the reset. */
+    public synchronized boolean predatesAClockReset() {
+        return history.clockReset() > ownReset;
+    }
+
+    /** Records that the store may vote after a reset of the clock. */
+    public synchronized void joinClockReset(final long number) {
+        if (number > ownReset) {
+            facts.remember(RESET_FACT, Long.toString(number));
+            ownReset = number;
+        }
+    }
+
+    public synchronized void resetClock(final long number, final long timestamp) {
+        change(history.withClockReset(number, timestamp), lossAtVoteMs);
     }
 
     /** Records that a join has brought the store up to date. */
@@ -224,7 +254,8 @@ public final class StoreHistory {
 
     /** Changes all values, or none if the disk fails. */
     private void change(final ClusterHistory next, final long nextLossAtVoteMs) {
-        final long nextFloorAtVote = hasVoted && !isAheadOfVote(next) ? next.purgedUpTo() : floorAtVote;
+        final long nextFloorAtVote =
+                hasVoted && !isAheadOfVote(next) ? next.purgedUpTo() : PurgeLimits.min(floorAtVote, next.purgedUpTo());
         if (!next.equals(history) || nextLossAtVoteMs != lossAtVoteMs || nextFloorAtVote != floorAtVote) {
             write(next, nextLossAtVoteMs, nextFloorAtVote);
         }
@@ -243,14 +274,16 @@ public final class StoreHistory {
                 Boolean.toString(next.allowsAtomicKeys()),
                 Long.toString(next.plainPurgedUpTo()),
                 Long.toString(next.confirmedFloor()),
-                Long.toString(nextFloorAtVote));
+                Long.toString(nextFloorAtVote),
+                Long.toString(next.clockReset()));
         facts.remember(FACT, text);
+        final boolean isReset = next.clockReset() != history.clockReset();
         history = next;
         lossAtVoteMs = nextLossAtVoteMs;
         floorAtVote = nextFloorAtVote;
         publisher.accept(next);
-        if (hasVoted && isAheadOfVote(next)) {
-            onMissedPurge.run();
+        if (hasVoted && (isAheadOfVote(next) || isReset)) {
+            onNews.run();
         }
     }
 }

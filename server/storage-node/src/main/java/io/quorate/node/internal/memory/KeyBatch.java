@@ -1,7 +1,7 @@
 package io.quorate.node.internal.memory;
 
-import io.quorate.ring.AtomicNames;
 import com.dynatrace.hash4j.hashing.Hasher64;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
@@ -45,7 +45,7 @@ public final class KeyBatch {
 
     private @Nullable ByteBuffer bytes;
     private int count;
- private int atomicCount;
+    private int atomicCount;
     private int hashedCount;
 
     private int next;
@@ -61,7 +61,7 @@ public final class KeyBatch {
         bytes = newBytes;
         count = 0;
         hashedCount = 0;
- atomicCount = 0;
+        atomicCount = 0;
         next = 0;
     }
 
@@ -108,7 +108,8 @@ public final class KeyBatch {
                 System.arraycopy(suffix, 0, name, length, AtomicNames.SUFFIX_BYTES);
                 tokens[record] = token;
                 needsValue[record] = true;
-                hashes[record++] = HashIndex.hashFor(token, secretHash.hashBytesToInt(name, 0, length + AtomicNames.SUFFIX_BYTES));
+                hashes[record++] =
+                        HashIndex.hashFor(token, secretHash.hashBytesToInt(name, 0, length + AtomicNames.SUFFIX_BYTES));
             }
         }
         return record;

@@ -5,9 +5,11 @@ import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerNetwork;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.store.PeerClocks;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.Env;
 import java.io.UncheckedIOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +26,16 @@ public final class Peers {
     private final PeerNetwork network;
     private final StoreRoster roster;
     private final StoreHistory history;
+    private final PeerClocks clocks;
     private final Env env;
 
-    public Peers(final PeerNetwork network, final StoreRoster roster, final StoreHistory history, final Env env) {
+    public Peers(
+            final PeerNetwork network,
+            final StoreRoster roster,
+            final StoreHistory history,
+            final PeerClocks clocks,
+            final Env env) {
+        this.clocks = clocks;
         this.network = network;
         this.roster = roster;
         this.history = history;
@@ -74,10 +83,12 @@ public final class Peers {
             final PeerRequest request,
             final Consumer<PeerAnswer> onAnswer,
             final Consumer<String> onFailure) {
+        final long askedNs = env.nowNs();
         network.call(member, request.toCall(roster.self(), history.get()), new PeerNetwork.Callback() {
             @Override
             public void onAnswer(final PeerAnswer answer) {
                 if (answer.member().equals(member)) {
+                    clocks.heard(member, answer.wallMs(), askedNs);
                     onAnswer.accept(answer);
                 } else {
                     onFailure.accept("at its address answers " + answer.member());
@@ -89,6 +100,12 @@ public final class Peers {
                 onFailure.accept(problem);
             }
         });
+    }
+
+    /** Renews the {@link PeerClocks}. A member that does not answer keeps its last reading. */
+    public void askForClocks(final Collection<String> members) {
+        clocks.setPeers(members);
+        members.forEach(member -> callAnyone(member, new PeerRequest.Handshake(false), answer -> {}, problem -> {}));
     }
 
     public void setMembers(final List<NodeDescriptor> members) {

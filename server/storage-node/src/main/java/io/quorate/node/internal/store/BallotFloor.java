@@ -96,7 +96,16 @@ public final class BallotFloor {
     public boolean isTooOld(final long timestamp) {
         // Members of older releases purge by their grace, and rely on the second limit.
         return Long.compareUnsigned(timestamp, floor) <= 0
-                || env.wallMs() - HybridLogicalClock.wallMsOf(timestamp) > graceMs / 2;
+                || env.wallMs() - HybridLogicalClock.wallMsOf(timestamp) > maxAgeMs();
+    }
+
+    public long maxAgeMs() {
+        return graceMs / 2;
+    }
+
+    /** How far the floor is beyond the latest ballot that a client can make by this clock; usually 0. */
+    public long leadMs() {
+        return Math.max(0, HybridLogicalClock.wallMsOf(floor) - env.wallMs() - HybridLogicalClock.DEFAULT_MAX_AHEAD_MS);
     }
 
     /** The clock that ages go by. */

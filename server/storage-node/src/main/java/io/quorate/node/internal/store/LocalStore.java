@@ -40,6 +40,7 @@ public final class LocalStore {
     private final TombstoneGrace grace;
     private final BallotFloor ballots;
     private final DueRecords due;
+    private final PeerClocks clocks;
     private final PullCounts pulls = new PullCounts();
     private volatile boolean closed;
     private volatile @Nullable String purgeObstacle;
@@ -51,6 +52,7 @@ public final class LocalStore {
         this.writer = writer;
         this.ballots = new BallotFloor(config.tombstoneGraceMs(), env);
         this.grace = new TombstoneGrace(config.tombstoneGraceMs(), ballots, env);
+        this.clocks = new PeerClocks(config.maxAheadMs(), env);
         this.due = new DueRecords(config.placement().hash());
     }
 
@@ -68,6 +70,10 @@ public final class LocalStore {
 
     public BallotFloor ballots() {
         return ballots;
+    }
+
+    public PeerClocks clocks() {
+        return clocks;
     }
 
     public DueRecords due() {
@@ -175,7 +181,16 @@ public final class LocalStore {
     }
 
     public void put(final PeerEntry entry, final Reserve reserve, final ReplySink sink) {
-        write(entry, entry.tombstone() ? ReplicaRequest.FLAG_TOMBSTONE : 0, reserve, new ReplySink() {
+        put(entry, 0, reserve, sink);
+    }
+
+    /** See {@link StorageEngine#FLAG_REDATE}. */
+    public void redate(final PeerEntry entry, final ReplySink sink) {
+        put(entry, StorageEngine.FLAG_REDATE, Reserve.ALL, sink);
+    }
+
+    private void put(final PeerEntry entry, final int flags, final Reserve reserve, final ReplySink sink) {
+        write(entry, flags | (entry.tombstone() ? ReplicaRequest.FLAG_TOMBSTONE : 0), reserve, new ReplySink() {
             @Override
             public void onReply(final NodeReply reply) {
                 if (reply.result() == ReplicaReply.STORED) {

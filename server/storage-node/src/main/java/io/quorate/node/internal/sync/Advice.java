@@ -2,6 +2,7 @@ package io.quorate.node.internal.sync;
 
 import io.quorate.node.ClusterHistory;
 import io.quorate.node.PeerAnswer;
+import io.quorate.node.internal.history.BackupMark;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.peer.PeerAnswers;
@@ -18,6 +19,14 @@ final class Advice {
 
     private static final String EMPTY_FOLDER =
             "if it is the wrong folder, start this node on its own one, or on an empty one";
+
+    private static final String OLD_COPY =
+            "its data folder is out of date, like a volume snapshot, and too few members have a later one."
+                    + " If the latest folders still exist, start the nodes on them. If only such copies are left, restart all nodes with"
+                    + " --accept-loss: they merge the copies in place. Then remove the option. Writes and deletes since the oldest copy may be undone";
+    private static final String BEFORE_CLOCK_RESET =
+            "its data folder is from before 'quorate cluster reset-clock', so its versions may hide later writes."
+                    + " If the other members vote, start it on an empty folder. Otherwise restart all nodes with --accept-loss, and repeat that command";
 
     private final LocalStore store;
     private final NodeRing nodeRing;
@@ -68,14 +77,25 @@ final class Advice {
         if (rival != null && !membership.isBlank()) {
             return otherHistoryAtPeer(history.get(), rival);
         }
+        if (history.predatesAClockReset() && !membership.isBlank()) {
+            return BEFORE_CLOCK_RESET;
+        }
         final String damage = join.damage();
         if (damage != null) {
             return damagedSource(damage);
         }
         // While a member is down, the operator should start it rather than accept a loss.
-        return answers.areComplete() && (answers.isClusterOlder() || !membership.isNew())
-                ? tooFewSources(roster.phase() != StoreRoster.Phase.VOTED && join.mayLackSingleCopies())
-                : null;
+        if (answers.areComplete() && isOldCopy()) {
+            return OLD_COPY;
+        }
+        return answers.areComplete() && (answers.isClusterOlder() || !membership.isNew()) ? tooFewSources() : null;
+    }
+
+    /** A plain copy of a folder, unlike an empty one or a backup. */
+    private boolean isOldCopy() {
+        return !membership.isBlank()
+                && !BackupMark.isBackup(store.engine().facts())
+                && (history.hasMissedAPurge() || answers.laterStore() != null);
     }
 
     static String otherHistoryInSource(final ClusterHistory own, final ClusterHistory recorded, final String location) {
@@ -102,10 +122,17 @@ final class Advice {
                 + " same --epoch as the others";
     }
 
-    private static String tooFewSources(final boolean mayLackSingleCopies) {
-        return (mayLackSingleCopies
-                        ? "its store may have held the only copy of a write"
-                        : "too few members have their data")
+    private String whyTooFew() {
+        if (roster.phase() == StoreRoster.Phase.VOTED) {
+            return "too few members have their data: the others have started on empty folders, backups or older snapshots";
+        }
+        return join.mayLackSingleCopies()
+                ? "its store may have held the only copy of a write"
+                : "too few members have their data";
+    }
+
+    private String tooFewSources() {
+        return whyTooFew()
                 + ". If a data folder is only missing, for example because a volume is not mounted, start that node on"
                 + " it. If it is gone for good, restart the waiting nodes with --accept-loss, which keeps every record that is"
                 + " left, also in backups that serve as data folders. Or write backups into a new cluster with"

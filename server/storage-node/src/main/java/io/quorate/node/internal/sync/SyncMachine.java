@@ -133,8 +133,10 @@ public final class SyncMachine {
     }
 
     public void start() {
-        history.onMissedPurge(() -> peers.after(0, this::advance));
+        store.clocks().onDoubt(this::compareClocks);
+        history.onNews(() -> peers.after(0, this::advance));
         peers.after(0, () -> {
+            store.clocks().setPeers(ring.others());
             timer.restart();
             handshakes.handshakeAll();
             advance();
@@ -143,6 +145,14 @@ public final class SyncMachine {
 
     public void close() {
         peers.after(0, () -> enter(to(CLOSED)));
+    }
+
+    public void compareClocks() {
+        peers.after(0, () -> {
+            if (state != CLOSED && state != LEFT) {
+                peers.askForClocks(ring.others());
+            }
+        });
     }
 
     /** The node serves a later ring. */
@@ -344,7 +354,7 @@ public final class SyncMachine {
             return join.hasEnoughSources() || isLossAccepted() ? toJoin("it has missed a change of members") : stay();
         }
         if (history.hasMissedAPurge()) {
-            return toJoin("it is out of date: members have purged atomic keys without it");
+            return toJoin("it is out of date: members have purged atomic keys, or reset the clock, without it");
         }
         return mayVoteAsItIs() ? toVote("it has its data") : stay();
     }
@@ -399,13 +409,21 @@ public final class SyncMachine {
         if (!join.isFencing() && chooseCluster()) {
             return to(ASKING);
         }
-        if (answers.laterRing() != null || !membership.mergeRecord()) {
+        if (answers.laterRing() != null || !membership.mergeRecord() || !passesClockReset()) {
             return stay();
         }
         if (join.hasEnoughSources() || isLossAccepted()) {
             join.fenceSources();
         }
         return (join.hasEnoughFences() || isLossAccepted()) && nodeRing.accept(ring.epoch()) ? to(PULLING) : stay();
+    }
+
+    /** A pull cannot replace the versions from the future that an older folder may have. */
+    private boolean passesClockReset() {
+        if (history.predatesAClockReset() && (!hasOldRecords || timer.hasWaitedForLoss())) {
+            history.joinClockReset(history.get().clockReset());
+        }
+        return !history.predatesAClockReset();
     }
 
     // ---- PULLING and SALVAGING
@@ -581,6 +599,7 @@ public final class SyncMachine {
         if (state == CLOSED || !ring.follow()) {
             return;
         }
+        store.clocks().setPeers(ring.others());
         answers.follow();
         handshakes.follow();
         // New members must know this store, so that they can recognise a replacement.

@@ -7,6 +7,7 @@ import io.quorate.internal.files.BuildCommit;
 import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
+import io.quorate.node.StorageNode;
 import io.quorate.proto.kvstore.GetRequest;
 import io.quorate.proto.kvstore.GetResponse;
 import io.quorate.proto.kvstore.KVStoreGrpc;
@@ -44,11 +45,11 @@ import java.util.concurrent.TimeUnit;
 public final class KvStoreMethods {
     private KvStoreMethods() {}
 
-    public static ServerServiceDefinition service(final NodeHandler node) {
+    public static ServerServiceDefinition service(final NodeHandler node, final StorageNode storage) {
         return ServerServiceDefinition.builder(KVStoreGrpc.SERVICE_NAME)
                 .addMethod(KVStoreGrpc.getGetMethod(), NodeCall.handler(new Get(), node))
                 .addMethod(KVStoreGrpc.getPutMethod(), NodeCall.handler(new Put(), node))
-                .addMethod(KVStoreGrpc.getGetRingStateMethod(), NodeCall.handler(new GetRingState(), node))
+                .addMethod(KVStoreGrpc.getGetRingStateMethod(), NodeCall.handler(new GetRingState(storage), node))
                 .build();
     }
 
@@ -165,7 +166,7 @@ public final class KvStoreMethods {
         }
     }
 
-    private static final class GetRingState implements NodeMethod<RingStateRequest, RingStateResponse> {
+    private record GetRingState(StorageNode storage) implements NodeMethod<RingStateRequest, RingStateResponse> {
         @Override
         public NodeRequest request(final RingStateRequest message) {
             return new NodeRequest()
@@ -189,6 +190,8 @@ public final class KvStoreMethods {
                     .setCommit(Objects.requireNonNullElse(BuildCommit.ofThisProgram(), ""))
                     .setRelease(ReleaseNumber.CURRENT)
                     .setFeatures(state.features())
+                    .setFloorLeadMs(storage.floorLeadMs())
+                    .setMaxBehindMs(storage.maxBehindMs())
                     .setCapabilities(Capabilities.QUORATE_NODE);
             for (final RingMember member : state.members()) {
                 out.putNodes(member.node().name(), member.active());

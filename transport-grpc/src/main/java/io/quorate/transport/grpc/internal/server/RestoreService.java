@@ -12,6 +12,7 @@ import io.quorate.proto.v1.DescribeRequest;
 import io.quorate.proto.v1.DescribeResponse;
 import io.quorate.proto.v1.ImportRequest;
 import io.quorate.proto.v1.ImportResponse;
+import io.quorate.proto.v1.ResetClockRequest;
 import io.quorate.proto.v1.RestoreGrpc;
 import java.util.List;
 import java.util.UUID;
@@ -47,6 +48,7 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
                 .setTombstoneGraceMs(isHorizonTheGrace ? records.atomicHorizonMs() : plainGraceMs)
                 .setAtomicPurgedUpTo(atomicPurgedUpTo)
                 .setHasAtomicKeys(records.hasAtomicKeys())
+                .setClockReset(origin.clockReset())
                 .setMaxKeyBytes(config.maxKeyBytes())
                 .setMaxValueBytes(config.maxValueBytes())
                 .build());
@@ -57,20 +59,38 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
     public void importRecords(final ImportRequest request, final StreamObserver<ImportResponse> observer) {
         final List<PeerEntry> entries =
                 request.getEntriesList().stream().map(RecordMessages::of).toList();
-        if (request.getRefuseDeleted()) {
-            records.takeUnlessDeleted(
-                    request.getRingEpoch(), request.getFingerprint(), entries, refusal -> answer(observer, refusal));
-        } else {
-            records.take(
-                    request.getRingEpoch(), request.getFingerprint(), entries, refusal -> answer(observer, refusal));
+        records.take(
+                request.getRingEpoch(),
+                request.getFingerprint(),
+                entries,
+                request.getRefuseDeleted(),
+                (refusal, effects) -> answer(observer, refusal, effects));
+    }
+
+    @Override
+    public void resetClock(final ResetClockRequest request, final StreamObserver<ImportResponse> observer) {
+        if (request.getKind() == ResetClockRequest.Kind.UNRECOGNIZED) {
+            observer.onError(Status.UNIMPLEMENTED.asRuntimeException());
+            return;
         }
+        RecordMessages.stepOf(request)
+                .applyTo(
+                        node,
+                        request.getRingEpoch(),
+                        request.getFingerprint(),
+                        refusal -> answer(observer, refusal, List.of()));
     }
 
     /** Never throws: it may run on the thread that writes all stores. */
-    private void answer(final StreamObserver<ImportResponse> observer, final RecordImport.@Nullable Refusal refusal) {
+    private void answer(
+            final StreamObserver<ImportResponse> observer,
+            final RecordImport.@Nullable Refusal refusal,
+            final List<RecordImport.Effect> effects) {
         try {
             if (refusal == null) {
                 observer.onNext(ImportResponse.newBuilder()
+                        .addAllEffects(
+                                effects.stream().map(RecordMessages::messageOf).toList())
                         .setNode(ReplicaMethods.infoOf(node))
                         .build());
                 observer.onCompleted();

@@ -61,6 +61,7 @@ public final class StoreMessages {
                 .setAllowsAtomicKeys(history.allowsAtomicKeys())
                 .setPlainPurgedUpTo(history.plainPurgedUpTo())
                 .setConfirmedFloor(history.confirmedFloor())
+                .setClockReset(history.clockReset())
                 .build();
     }
 
@@ -78,7 +79,8 @@ public final class StoreMessages {
                 history.getLossAcceptedMs(),
                 history.getAllowsAtomicKeys(),
                 history.getPlainPurgedUpTo(),
-                history.getConfirmedFloor());
+                history.getConfirmedFloor(),
+                history.getClockReset());
     }
 
     public static ScanRequest of(final PeerCall call) {
