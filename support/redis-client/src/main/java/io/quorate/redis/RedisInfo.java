@@ -117,11 +117,17 @@ public final class RedisInfo {
 
     /** {@return the bytes that are left below {@code maxmemory}; empty if there is no limit, or the server does not tell} */
     public OptionalLong freeBytes() {
-        final long limit = numberOf(field("maxmemory"));
-        return limit == 0
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(
-                        0, limit - numberOf(field("used_memory")) + numberOf(field("mem_not_counted_for_evict"))));
+        return maxBytes() == 0 ? OptionalLong.empty() : OptionalLong.of(Math.max(0, maxBytes() - usedBytes()));
+    }
+
+    /** {@return its {@code maxmemory}; 0 if there is no limit, or the server does not tell} */
+    public long maxBytes() {
+        return numberOf(field("maxmemory"));
+    }
+
+    /** {@return the bytes that count against {@code maxmemory}; 0 if the server does not tell} */
+    public long usedBytes() {
+        return Math.max(0, numberOf(field("used_memory")) - numberOf(field("mem_not_counted_for_evict")));
     }
 
     private static long numberOf(final @Nullable String text) {

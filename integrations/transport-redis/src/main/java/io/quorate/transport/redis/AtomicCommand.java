@@ -94,7 +94,7 @@ final class AtomicCommand {
                 sink.fail(
                         ReplicaListener.OVERLOADED,
                         ReplicaListener.CODE_OVERLOADED,
-                        "atomic keys are moving to other members: if nobody is writing that ring, write it again");
+                        "atomic keys are moving to other members: if nobody is writing that ring, write it again, by repeating quorate redis add or remove");
             case LOST ->
                 sink.fail(
                         ReplicaListener.REFUSED,

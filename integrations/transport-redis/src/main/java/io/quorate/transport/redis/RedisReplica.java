@@ -250,7 +250,7 @@ final class RedisReplica implements ReplicaConnection {
                                 transport.options(),
                                 witness,
                                 keyPrefix,
-                                nowMs));
+                                transport.clocks().newClock(node.address(), nowMs)));
             };
             new Handshake(transport, node.address(), connection, witness, wallMs, admitted).begin(info);
         }

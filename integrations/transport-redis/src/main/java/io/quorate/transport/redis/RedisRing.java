@@ -380,6 +380,6 @@ public final class RedisRing {
         return "it has a ring of epoch " + found.epoch() + " with the members "
                 + found.nodes().stream().map(NodeDescriptor::name).toList()
                 + ". If that is the cluster that you mean, use it as it is; quorate redis rebuild refills servers that"
-                + " have lost their data. To replace its ring, give a higher epoch (RedisRing)";
+                + " have lost their data. To change its members, use quorate redis add or remove, or give a higher epoch (RedisRing)";
     }
 }

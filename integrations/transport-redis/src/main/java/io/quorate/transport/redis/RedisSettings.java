@@ -102,7 +102,7 @@ public final class RedisSettings {
             }
             server.refuseIf(
                     server.atomicVote() == AtomicVote.MOVING
-                            ? "its atomic keys are moving to other members: write that ring again (RedisRing)"
+                            ? "its atomic keys are moving to other members: write that ring again (by quorate redis add or remove, or RedisRing)"
                             : null);
             server.refuseIf(
                     server.atomicVote().isComplete()

@@ -46,6 +46,7 @@ public final class RedisTransport implements Transport {
     private final RedisThreads threads;
     private final Set<RedisReplica> replicas = ConcurrentHashMap.newKeySet();
     private final Witnesses witnesses = new Witnesses();
+    private final ServerClocks clocks = new ServerClocks();
     private final SilenceWatch.Alarm alarm = new SilenceWatch.Alarm();
     private final Backlog backlog;
     private final DialTimeout dialTimeout;
@@ -135,6 +136,10 @@ public final class RedisTransport implements Transport {
     /** Where its connections lead, connected or not. */
     List<String> addresses() {
         return replicas.stream().map(RedisReplica::address).toList();
+    }
+
+    ServerClocks clocks() {
+        return clocks;
     }
 
     Witnesses witnesses() {

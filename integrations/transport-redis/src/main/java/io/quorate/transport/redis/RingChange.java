@@ -47,7 +47,7 @@ record RingChange(
         for (final Server voter : voters) {
             if (!isInUse || voter.marker().isFenced()) {
                 voter.refuseIf(
-                        "a change of members is not finished: write that ring again (RedisRing) to the servers that have not lost their data,"
+                        "a change of members is not finished: write that ring again (by quorate redis add or remove, or RedisRing) to the servers that have not lost their data,"
                                 + " then rebuild. If too few are left, add --accept-loss: acknowledged writes may then be lost");
             }
         }

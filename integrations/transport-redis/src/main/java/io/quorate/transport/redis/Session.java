@@ -35,11 +35,12 @@ final class Session {
     private static final String LOST = "the server has lost its data, or another one answers at its address";
 
     private static final String MOVING =
-            "keys are moving to the members of a new ring: if nobody is writing that ring, write it again";
+            "keys are moving to the members of a new ring: if nobody is writing that ring, write it again, by repeating quorate redis add or remove";
 
     private final RedisConnection connection;
     private final LargeConnection large;
     private final Witness witness;
+    private final ServerClocks.ServerClock clock;
     private final String keyPrefix;
     private final byte[] keyPrefixBytes;
     private final RequestValidator validator;
@@ -48,16 +49,14 @@ final class Session {
     /** With the store's identity. */
     private volatile Bursts bursts;
 
-    /** The server's wall clock minus this process's monotonic clock. */
-    private volatile long clockOffsetMs;
-
     Session(
             final RedisConnection connection,
             final LargeConnection large,
             final RedisTransportOptions options,
             final Witness witness,
             final String keyPrefix,
-            final long serverWallMs) {
+            final ServerClocks.ServerClock clock) {
+        this.clock = clock;
         this.connection = connection;
         this.large = large;
         this.witness = witness;
@@ -68,8 +67,7 @@ final class Session {
                 options.maxKeyBytes(),
                 options.maxValueBytes(),
                 HybridLogicalClock.DEFAULT_MAX_AHEAD_MS,
-                this::serverWallMs);
-        setServerWallMs(serverWallMs);
+                clock::trustedMs);
     }
 
     RedisConnection connection() {
@@ -119,7 +117,7 @@ final class Session {
     ReplyFields reply() {
         final StoreId known = id();
         reply.setNode(known.high(), known.low(), known.epoch());
-        reply.setNodeWallMs(serverWallMs());
+        reply.setNodeWallMs(clock.wallMs());
         reply.setPrevious(ReplyFields.PREVIOUS_UNKNOWN, 0, 0);
         reply.wrapValue(reply.bytes(), 0, 0);
         return reply;
@@ -143,19 +141,11 @@ final class Session {
     @Nullable
     String warning(final @Nullable String ofSettings) {
         final Marker marker = witness.marker();
-        final String due = witness.awaitsRing() ? MOVING : marker.ledger().sweepWarning(serverWallMs());
+        final String due = witness.awaitsRing() ? MOVING : marker.ledger().sweepWarning(clock.wallMs());
         if (due == null) {
             return ofSettings;
         }
         return ofSettings == null ? due : ofSettings + "; " + due;
-    }
-
-    private long serverWallMs() {
-        return clockOffsetMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-    }
-
-    private void setServerWallMs(final long wallMs) {
-        clockOffsetMs = wallMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     /** Makes the server know the scripts again. What is sent after this on the same connection finds them. */
@@ -201,7 +191,7 @@ final class Session {
         protected void onReply(final RespReply reply) {
             final long wallMs = wallMs(reply);
             if (wallMs != 0) {
-                session.setServerWallMs(wallMs);
+                session.clock.set(wallMs);
             }
         }
 

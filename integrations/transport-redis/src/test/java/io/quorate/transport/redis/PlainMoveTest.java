@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.Poll;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plain keys on real servers whose members change. */
 @Timeout(120)
@@ -353,5 +356,40 @@ class PlainMoveTest {
         change(2, THREE);
 
         assertEquals(KEYS.length, cluster.run(C, "KEYS", "q:*").lines().count());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldFinishOrUndoAChangeWhenItHasEndedEarly(final boolean finishes) throws Exception {
+        found();
+        interruptChangeToFive(2);
+        final List<NodeDescriptor> joining = cluster.nodes(D, E);
+
+        final String said = changeMembers(new RedisMembers.Change(
+                finishes ? joining : List.of(), finishes ? List.of() : joining, List.of(), false));
+
+        assertTrue(said.startsWith(finishes ? "epoch 2" : "epoch 3"), said);
+        cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldReuseNoEpochUnaskedWhenAFormerMemberCannotTellHowFarAChangeGot() throws Exception {
+        found();
+        interruptChangeToFive(2);
+        cluster.run(C, "FLUSHALL");
+
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> changeMembers(new RedisMembers.Change(List.of(), cluster.nodes(C), List.of(), false)));
+        changeMembers(new RedisMembers.Change(cluster.nodes(D, E), List.of(), cluster.nodes(C), true));
+
+        cluster.assertEveryKeyWithout(C);
+    }
+
+    private String changeMembers(final RedisMembers.Change change) throws Exception {
+        final List<String> lines = new ArrayList<>();
+        new RedisMembers(null, RedisDurability.CHECKED, USUAL, cluster.env)
+                .change(cluster.nodes(D, A), change, lines::add);
+        return lines.get(lines.size() - 1);
     }
 }

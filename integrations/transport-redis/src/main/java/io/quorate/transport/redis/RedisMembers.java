@@ -1,0 +1,204 @@
+package io.quorate.transport.redis;
+
+import io.quorate.ring.KeyHash;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingConfig;
+import io.quorate.ring.RingFingerprint;
+import io.quorate.ring.RingState;
+import io.quorate.time.Env;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds and removes members of a running cluster. It reads the present ring from the servers, and writes the next by {@link RedisRing}.
+ *
+ * <p>A change that ends early is finished by repeating it, or undone by its opposite.
+ *
+ * <p><b>Threads.</b> Immutable; methods block.
+ */
+public final class RedisMembers {
+
+    /**
+     * What to change.
+     *
+     * @param added servers that become members, unless they are
+     * @param removed members that leave, by name or address
+     * @param skipped members that stay, but do not get the ring now, since they are down or have lost their data
+     * @param isResumed whether the caller vouches that the change that has ended early was this very one
+     */
+    public record Change(
+            List<NodeDescriptor> added,
+            List<NodeDescriptor> removed,
+            List<NodeDescriptor> skipped,
+            boolean isResumed) {}
+
+    private final @Nullable KeyHash keyedHash;
+    private final RedisDurability durability;
+    private final RedisTransportOptions options;
+    private final Env env;
+
+    /**
+     * Prepares changes.
+     *
+     * @param keyedHash the cluster's hash if it has a secret key; otherwise null
+     * @param durability what to expect from the servers
+     * @param options how clients connect to them
+     * @param env provides the time, and draws the UUIDs of new stores
+     */
+    public RedisMembers(
+            final @Nullable KeyHash keyedHash,
+            final RedisDurability durability,
+            final RedisTransportOptions options,
+            final Env env) {
+        this.keyedHash = keyedHash;
+        this.durability = durability;
+        this.options = options;
+        this.env = env;
+    }
+
+    /**
+     * Changes the members, and moves the keys. Operations wait or time out until that is done.
+     *
+     * @param seeds one or more of the present members
+     * @param change what to change
+     * @param progress gets lines for the operator
+     * @throws IOException as {@link RedisRing#write} does
+     * @throws InterruptedException if the thread is interrupted
+     * @throws IllegalArgumentException if the change does not fit the cluster; nothing is changed then
+     */
+    public void change(final Collection<NodeDescriptor> seeds, final Change change, final Consumer<String> progress)
+            throws IOException, InterruptedException {
+        final RingState before;
+        final List<NodeDescriptor> members;
+        final long epoch;
+        try (Operator operator = new Operator(options)) {
+            final Marker newest = newestOf(operator, seeds);
+            before = newest.requireRing();
+            checkNames(operator, newest, change, progress);
+            members = membersAfter(newest, change);
+            epoch = epochFor(
+                    members, newest, Survey.of(operator, before.nodes()).markers(), change.isResumed());
+        }
+        final RingFingerprint settings = RingFingerprint.parse(Objects.requireNonNull(before.fingerprintText()));
+        final RedisRing ring = new RedisRing(members, placementOf(settings), settings.linearizablePuts(), epoch, env);
+        if (epoch > before.epoch()) {
+            progress.accept("moving the keys; operations wait or time out until that is done");
+        }
+        ring.write(
+                        members.stream()
+                                .filter(member -> !isAmong(change.skipped(), member))
+                                .toList(),
+                        durability,
+                        options,
+                        env)
+                .forEach(progress);
+        progress.accept("epoch " + epoch + " has the members "
+                + String.join(",", members.stream().map(NodeDescriptor::name).toList()));
+    }
+
+    /** A server that was to join knows a ring that may never have been used. */
+    private static Marker newestOf(final Operator operator, final Collection<NodeDescriptor> seeds)
+            throws IOException, InterruptedException {
+        final Survey survey = Survey.of(operator, seeds);
+        final List<NodeDescriptor> voters = survey.servers().stream()
+                .filter(RingChange::hasVoted)
+                .map(Server::node)
+                .toList();
+        if (voters.isEmpty()) {
+            throw new IOException(
+                    "none of the servers answers as a member: name one that has its data " + survey.problems());
+        }
+        return Survey.newest(operator, voters);
+    }
+
+    /** After a success the operator may wipe a server. So a member under another spelling must not pass for one that has left already. */
+    private static void checkNames(
+            final Operator operator, final Marker newest, final Change change, final Consumer<String> progress)
+            throws InterruptedException {
+        final List<NodeDescriptor> unknown = change.removed().stream()
+                .filter(node -> !isAmong(newest.members(), node))
+                .toList();
+        for (final Server server : Survey.of(operator, unknown).servers()) {
+            if (newest.addressOf(server.marker().name()) != null) {
+                throw new IllegalArgumentException(
+                        server.address() + " is not a member, but the server there is called "
+                                + server.marker().name() + ": use that name");
+            }
+        }
+        unknown.forEach(node -> progress.accept(node.name() + " is not a member"));
+        for (final NodeDescriptor node : change.skipped()) {
+            if (!isAmong(newest.members(), node)) {
+                throw new IllegalArgumentException(
+                        node.name() + " is not a member, so it cannot be skipped: 'quorate ring' lists the members");
+            }
+        }
+    }
+
+    private static List<NodeDescriptor> membersAfter(final Marker newest, final Change change) {
+        final List<NodeDescriptor> members = new ArrayList<>(newest.members());
+        members.removeIf(member -> isAmong(change.removed(), member));
+        if (members.stream().allMatch(member -> isAmong(change.skipped(), member))) {
+            throw new IllegalArgumentException("one present member must stay and answer: add the new servers first");
+        }
+        for (final NodeDescriptor added : change.added()) {
+            if (!isAmong(members, added)) {
+                members.add(added);
+            }
+        }
+        final Facts facts = newest.facts();
+        final int needed =
+                Math.max(Placement.replicaCount(newest.requireRing()) / 2 + 1, facts == null ? 0 : facts.writeQuorum());
+        if (members.size() < Math.min(needed, newest.members().size())) {
+            throw new IllegalArgumentException("only " + members.size()
+                    + " of the members would be left, and a quorum needs " + needed + ": add servers first");
+        }
+        return members;
+    }
+
+    /** A fence above the ring is left by a change that has ended early. That is finished in its own epoch, and undone in the next. */
+    private static long epochFor(
+            final List<NodeDescriptor> members,
+            final Marker newest,
+            final List<Marker> markers,
+            final boolean isResumed) {
+        final long present = newest.requireRing().epoch();
+        final long fenced = markers.stream()
+                .filter(marker -> marker.isFenced() && !marker.isForeignTo(newest))
+                .mapToLong(marker -> marker.requireStore().epoch())
+                .reduce(present, Math::max);
+        if (members.equals(newest.members())) {
+            return fenced > present ? fenced + 1 : present;
+        }
+        // A member that is silent or empty may have given clients another ring of that epoch.
+        if (fenced > present
+                && !isResumed
+                && markers.stream()
+                                .filter(marker -> marker.isOf(newest.requireRing()))
+                                .count()
+                        < newest.members().size()) {
+            throw new IllegalArgumentException(
+                    "a change of members has ended early, and not all members can tell how far it got: start them. Or repeat exactly that change with --resume, before any other");
+        }
+        return Math.max(present + 1, fenced);
+    }
+
+    private RingConfig placementOf(final RingFingerprint settings) {
+        final KeyHash hash = settings.hashKeyDigest() == 0 ? KeyHash.byName(settings.hashName()) : keyedHash;
+        if (hash == null || hash.keyDigest() != settings.hashKeyDigest()) {
+            throw new IllegalArgumentException("the cluster places keys by " + settings.hashName()
+                    + " with a secret key: pass that key by --hash-key-file");
+        }
+        return new RingConfig(hash, settings.vnodesPerWeight(), settings.replicationFactor());
+    }
+
+    private static boolean isAmong(final List<NodeDescriptor> nodes, final NodeDescriptor node) {
+        return nodes.stream()
+                .anyMatch(other ->
+                        other.name().equals(node.name()) || other.address().equals(node.address()));
+    }
+}
