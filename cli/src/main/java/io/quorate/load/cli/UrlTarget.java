@@ -10,6 +10,7 @@ import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.restore.BackupScan;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.Parameter;
 import io.quorate.url.internal.Scheme;
@@ -81,6 +82,13 @@ final class UrlTarget {
         }
         final UrlTarget target =
                 new UrlTarget(named.getCommandSpec(), List.of(args).subList(start, args.length));
+        if (target.given.containsKey(BackupScan.OPTION)) {
+            if (target.given.containsKey(TARGET)) {
+                throw new CommandFailure(ExitCode.USAGE, BackupScan.OPTION + " reads no cluster: leave out " + TARGET);
+            }
+            // The parser requires the option, which nothing reads then.
+            return withTarget(args, start, "");
+        }
         // The default may come from a configuration file.
         final String text = target.given.containsKey(TARGET) ? target.given.get(TARGET) : option.defaultValueString();
         final String variable = System.getenv(TargetOptions.VARIABLE);
@@ -88,9 +96,7 @@ final class UrlTarget {
                 && variable != null
                 && !variable.isBlank()
                 && target.takesVariable(option)) {
-            final List<String> completed = new ArrayList<>(List.of(args));
-            completed.add(start, TARGET + "=" + variable.strip());
-            return expand(program, completed.toArray(String[]::new));
+            return expand(program, withTarget(args, start, variable.strip()));
         }
         if (text == null || Scheme.of(text) == null || target.given.containsKey("--help")) {
             return args;
@@ -105,6 +111,12 @@ final class UrlTarget {
         return Stream.of(List.of(args).subList(0, start), target.added, target.rest)
                 .flatMap(List::stream)
                 .toArray(String[]::new);
+    }
+
+    private static String[] withTarget(final String[] args, final int at, final String target) {
+        final List<String> completed = new ArrayList<>(List.of(args));
+        completed.add(at, TARGET + "=" + target);
+        return completed.toArray(String[]::new);
     }
 
     /** A load never takes it: the variable may name the cluster of a real application. */

@@ -13,9 +13,13 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +36,14 @@ final class ImportFile {
     private static final int CHARS_PER_BYTE = 6;
 
     private static final int SPARE_CHARS = 1_024;
+    /** ISO 8601, also with the offsets that date, Git and PostgreSQL print. */
+    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
+            .parseCaseInsensitive()
+            .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+            .appendPattern("[ ][XXXXX][X]")
+            .toFormatter(Locale.ROOT)
+            .withResolverStyle(ResolverStyle.STRICT);
+
     private static final long OUTSIDE = -1;
 
     private final String name;
@@ -195,7 +207,8 @@ final class ImportFile {
     private Instant timeOf(final String text) throws IOException {
         final Instant time;
         try {
-            time = OffsetDateTime.parse(text.replace(' ', 'T')).toInstant();
+            time = OffsetDateTime.parse(text.replaceFirst("(?<=^[0-9-]{10}) ", "T"), TIME)
+                    .toInstant();
         } catch (final DateTimeParseException e) {
             throw bad("expires is " + shown(text) + ": write a time with its zone, like 2031-05-06T07:08:09Z");
         }

@@ -4,6 +4,14 @@ import io.quorate.AtomicValue;
 import io.quorate.GetResult;
 import io.quorate.engine.internal.atomic.LeaseQueue;
 import io.quorate.engine.internal.atomic.LeaseValue;
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.PeerEntry;
+import io.quorate.quorum.internal.atomic.Entry;
+import io.quorate.quorum.internal.atomic.Envelope;
+import io.quorate.ring.AtomicNames;
+import io.quorate.transport.AtomicStates;
+import io.quorate.validation.KeyText;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.time.Instant;
@@ -28,7 +36,11 @@ public record Item(
         /** Of {@code client.get}. */
         PLAIN,
         /** Of {@code client.atomic().get}. */
-        ATOMIC
+        ATOMIC;
+
+        Kind other() {
+            return this == PLAIN ? ATOMIC : PLAIN;
+        }
     }
 
     /** {@return what a get has found; null if the key is absent} */
@@ -41,6 +53,33 @@ public record Item(
     public static @Nullable Item of(final byte[] key, final AtomicValue found) {
         final byte[] value = found.bytes();
         return value == null ? null : new Item(Kind.ATOMIC, key, value, found.version(), found.expiresAt());
+    }
+
+    /** The key of a stored record, whose value may have expired; null if it has none. */
+    static @Nullable Item of(final PeerEntry record) {
+        if (record.tombstone()) {
+            return null;
+        }
+        if (!AtomicNames.isState(record.key())) {
+            return new Item(
+                    Kind.PLAIN, record.key(), record.value(), new Version(record.timestamp(), record.writerId()), null);
+        }
+        final Envelope state = Envelope.decode(record.value());
+        if (state == null) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "atomic key " + KeyText.of(AtomicNames.keyOf(record.key()))
+                            + " has an unknown format: use the release that wrote it");
+        }
+        final Entry entry = state.entry();
+        return entry == null
+                ? null
+                : new Item(
+                        Kind.ATOMIC,
+                        AtomicNames.keyOf(record.key()),
+                        entry.value(),
+                        entry.version(),
+                        entry.expiresAtMs() == AtomicStates.NEVER ? null : Instant.ofEpochMilli(entry.expiresAtMs()));
     }
 
     boolean isLease() {

@@ -48,10 +48,16 @@ public final class KeysCommand extends ListingCommand {
     private long count;
 
     @Override
-    String print(final QuorateClient client, final Output out) throws InterruptedException {
+    String print(final Output out) throws InterruptedException {
+        try (QuorateClient client = connect()) {
+            return print(client, out);
+        }
+    }
+
+    private String print(final QuorateClient client, final Output out) throws InterruptedException {
         final Summary summary = new Summary(prefix().length);
         final Pipeline queues = new Pipeline(Listing.GETS_IN_FLIGHT);
-        list(client, Set.of(isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN), item -> {
+        final Listing listing = list(client, Set.of(isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN), item -> {
             count++;
             if (isSummary) {
                 summary.add(item);
@@ -69,9 +75,9 @@ public final class KeysCommand extends ListingCommand {
         if (isSummary) {
             out.line(isJson ? summary.json() : summary.text());
         }
-        return isAtomic
-                ? Numbers.counted(count, "atomic key")
-                : Numbers.counted(count, "plain key") + "; --atomic lists sessions, locks and counters";
+        final String hint = count == 0 ? listing.hint() : "";
+        return Numbers.counted(count, isAtomic ? "atomic key" : "plain key")
+                + (isAtomic || !hint.isEmpty() ? hint : "; --atomic lists sessions, locks and counters");
     }
 
     private static String longLine(final Item item) {

@@ -16,6 +16,7 @@ import io.quorate.version.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -36,6 +37,8 @@ final class Listing implements NodeScan.Visitor {
     /** A scan of Redis starts over after a failure. If every new start counted as progress, it could go on for ever. */
     private static final int MAX_REDIS_RESTARTS = 3;
 
+    private static final int MAX_OF_OTHER_KIND = 16;
+
     private interface Pass {
         void run() throws IOException, InterruptedException;
     }
@@ -46,6 +49,7 @@ final class Listing implements NodeScan.Visitor {
     private final Pace pace;
     private final Consumer<Item> sink;
     private final Pipeline gets = new Pipeline(GETS_IN_FLIGHT);
+    private final List<byte[]> ofOtherKind = new ArrayList<>();
     private boolean hasProgressed = true;
 
     private int redisRestarts;
@@ -165,9 +169,26 @@ final class Listing implements NodeScan.Visitor {
     }
 
     private boolean isWanted(final Item.Kind kind, final byte[] key) {
-        return kinds.contains(kind)
-                && key.length >= prefix.length
-                && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+        final boolean hasPrefix = hasPrefix(key, prefix);
+        if (hasPrefix && !kinds.contains(kind) && ofOtherKind.size() < MAX_OF_OTHER_KIND) {
+            ofOtherKind.add(key);
+        }
+        return hasPrefix && kinds.contains(kind);
+    }
+
+    static boolean hasPrefix(final byte[] key, final byte[] prefix) {
+        return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+    }
+
+    /** After a run that has found nothing: a remark to append, or an empty text. */
+    String hint() {
+        final Item.Kind other = kinds.iterator().next().other();
+        if (ofOtherKind.stream().anyMatch(key -> Hints.exists(client, other, key))) {
+            return other == Item.Kind.ATOMIC
+                    ? "; but there are such atomic keys: add --atomic"
+                    : "; but there are such plain keys: leave out --atomic";
+        }
+        return Hints.onPrefix(new String(prefix, StandardCharsets.UTF_8));
     }
 
     private void get(final Item.Kind kind, final byte[] key) {

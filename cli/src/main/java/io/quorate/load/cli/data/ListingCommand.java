@@ -25,20 +25,19 @@ abstract class ListingCommand implements Callable<Integer> {
     private ClientOptions options;
 
     @Mixin
-    private Pace pace;
+    Pace pace;
 
     @Parameters(paramLabel = "PREFIX", arity = "0..1", description = "Only keys that begin with this text.")
     private String prefix = "";
 
     /** Prints the output, and returns the last line for standard error. */
-    abstract String print(QuorateClient client, Output out) throws InterruptedException;
+    abstract String print(Output out) throws InterruptedException;
 
     @Override
     public final Integer call() throws InterruptedException {
         final String result;
-        try (QuorateClient client = target.connectForMany(options, Listing.GETS_IN_FLIGHT);
-                Output out = new Output()) {
-            result = print(client, out);
+        try (Output out = new Output()) {
+            result = print(out);
         } catch (final Output.Closed e) {
             return ExitCode.FAILED;
         }
@@ -50,8 +49,14 @@ abstract class ListingCommand implements Callable<Integer> {
         return prefix.getBytes(StandardCharsets.UTF_8);
     }
 
-    final void list(final QuorateClient client, final Set<Item.Kind> kinds, final Consumer<Item> sink)
+    final QuorateClient connect() {
+        return target.connectForMany(options, Listing.GETS_IN_FLIGHT);
+    }
+
+    final Listing list(final QuorateClient client, final Set<Item.Kind> kinds, final Consumer<Item> sink)
             throws InterruptedException {
-        new Listing(client, prefix(), kinds, pace, sink).run(options);
+        final Listing listing = new Listing(client, prefix(), kinds, pace, sink);
+        listing.run(options);
+        return listing;
     }
 }

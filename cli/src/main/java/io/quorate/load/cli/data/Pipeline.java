@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Keeps operations in flight, and hands their results over in order, on the caller's thread. It repeats only what has
+/** Keeps operations in flight, and hands their results over in order, on the caller's thread. By default it repeats only what has
  * surely had no effect: a second write could undo what an application has done since. */
 final class Pipeline {
     /** For so long, a command bears with a cluster that makes no progress, as during a restart or a change of members. */
@@ -19,10 +19,15 @@ final class Pipeline {
 
     static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    /** Decides whether an operation that has failed is repeated. */
+    interface Patience {
+        boolean repeats(QuorateException error, long waitedNs);
+    }
+
     private record Call<T>(Supplier<CompletableFuture<T>> operation, CompletableFuture<T> first, Consumer<T> onResult) {
-        void finish() {
+        void finish(final Patience patience) {
             CompletableFuture<T> attempt = first;
-            final long endNs = System.nanoTime() + RETRY_NS;
+            final long beganNs = System.nanoTime();
             for (long pauseNs = 0; ; pauseNs = PAUSE_NS) {
                 try {
                     // The client ends each operation by its timeout.
@@ -32,7 +37,7 @@ final class Pipeline {
                     if (!(e.getCause() instanceof QuorateException error)) {
                         throw e;
                     }
-                    if (!error.retryable() || error.outcome() != Outcome.NOT_APPLIED || System.nanoTime() - endNs > 0) {
+                    if (!patience.repeats(error, System.nanoTime() - beganNs)) {
                         throw error;
                     }
                 }
@@ -44,9 +49,18 @@ final class Pipeline {
     }
 
     private final int capacity;
+    private final Patience patience;
     private final Queue<Call<?>> calls = new ArrayDeque<>();
 
     Pipeline(final int capacity) {
+        this(
+                capacity,
+                (error, waitedNs) ->
+                        error.retryable() && error.outcome() == Outcome.NOT_APPLIED && waitedNs <= RETRY_NS);
+    }
+
+    Pipeline(final int capacity, final Patience patience) {
+        this.patience = patience;
         this.capacity = capacity;
     }
 
@@ -58,7 +72,7 @@ final class Pipeline {
     }
 
     void finishOldest() {
-        calls.remove().finish();
+        calls.remove().finish(patience);
     }
 
     void finishAll() {

@@ -1,7 +1,10 @@
 package io.quorate.load.cli.operation;
 
 import io.quorate.AtomicKeys;
+import io.quorate.AtomicValue;
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.data.Hints;
+import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.version.Version;
 import picocli.CommandLine.Command;
@@ -38,6 +41,9 @@ final class AtomicDeleteCommand extends KeyCommand {
                             ? keys.delete(key)
                             : AtomicOperations.requireApplied(key, keys.delete(key, expected)));
             spec.commandLine().getOut().println("deleted, before: " + delete.describeBefore());
+            if (AtomicValue.ABSENT.equals(delete.before())) {
+                Hints.onAbsent(connected, Item.Kind.ATOMIC, key, "delete").ifPresent(this::warn);
+            }
             return ExitCode.OK;
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.load.cli.operation;
 
 import io.quorate.AtomicValue;
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.data.Hints;
 import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.validation.KeyText;
@@ -38,6 +39,7 @@ final class AtomicGetCommand extends KeyCommand {
             final Item value = Item.of(key, found);
             if (value == null) {
                 warn("atomic key " + KeyText.of(key) + " is absent");
+                Hints.onAbsent(connected, Item.Kind.ATOMIC, key, "get").ifPresent(this::warn);
                 return ExitCode.FAILED;
             }
             if (withVersion && !output.isJson()) {

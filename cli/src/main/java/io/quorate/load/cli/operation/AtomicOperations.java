@@ -64,7 +64,7 @@ final class AtomicOperations {
             throw new CommandFailure(
                     ExitCode.of(e),
                     e.getMessage()
-                            + ". If the key's version is from the future, remove it with 'quorate purge --atomic'",
+                            + ". If only this key is from the future, 'quorate purge --atomic' removes it, with its value",
                     e);
         }
     }

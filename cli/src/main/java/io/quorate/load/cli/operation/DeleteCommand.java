@@ -2,26 +2,59 @@ package io.quorate.load.cli.operation;
 
 import io.quorate.DeleteResult;
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.data.Hints;
+import io.quorate.load.cli.data.Item;
+import io.quorate.load.cli.data.PrefixDelete;
+import io.quorate.load.cli.program.ExitCode;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
-/** Removes a key. */
+/** Removes a key, or all with a prefix. */
 @Command(
         name = "delete",
-        description = "Deletes a key, and prints the version of the delete and what it replaced.",
+        description =
+                "Deletes a key, and prints the version of the delete and what it replaced. With --prefix, deletes many.",
         footer = {
             "",
-            "Example:",
+            "Examples:",
             "  quorate delete --target quorate://127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42",
+            "  quorate delete --target quorate://127.0.0.1:7001 --prefix junk/ --yes",
             "",
-            "Deleting an absent key is not an error."
+            "Deleting an absent key is not an error. --prefix reads every key, and needs the rights of 'quorate keys'."
         })
-public final class DeleteCommand extends KeyCommand {
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class DeleteCommand extends OperationCommand {
+
+    @Mixin
+    private PrefixDelete many;
+
+    @Parameters(paramLabel = "KEY", arity = "0..1", description = "The key.")
+    private @Nullable String key;
 
     @Override
-    int call(final byte[] bytes) {
+    public Integer call() {
+        return many.isWanted(key != null || keyOptions.isHex()) ? deleteMany() : deleteOne(key(key));
+    }
+
+    private int deleteOne(final byte[] bytes) {
         try (QuorateClient connected = connect()) {
             final DeleteResult result = connected.delete(bytes);
+            if (!result.previous().exists()) {
+                Hints.onAbsent(connected, Item.Kind.PLAIN, bytes, "delete").ifPresent(this::warn);
+            }
             return written(result.version(), result.previous(), result.superseded());
+        }
+    }
+
+    private int deleteMany() {
+        try (QuorateClient connected = connectForMany(PrefixDelete.IN_FLIGHT)) {
+            many.run(connected, client);
+            return ExitCode.OK;
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ExitCode.INTERRUPTED;
         }
     }
 }

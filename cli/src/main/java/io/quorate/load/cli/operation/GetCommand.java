@@ -2,6 +2,7 @@ package io.quorate.load.cli.operation;
 
 import io.quorate.GetResult;
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.data.Hints;
 import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.validation.KeyText;
@@ -37,6 +38,7 @@ public final class GetCommand extends KeyCommand {
             final Item value = Item.of(bytes, result);
             if (value == null) {
                 warn("key " + KeyText.of(bytes) + " is absent");
+                Hints.onAbsent(connected, Item.Kind.PLAIN, bytes, "get").ifPresent(this::warn);
                 return ExitCode.FAILED;
             }
             if (!result.confirmed()) {

@@ -40,6 +40,10 @@ abstract class OperationCommand implements Callable<Integer> {
         return target.connect(client, policy);
     }
 
+    final QuorateClient connectForMany(final int operations) {
+        return target.connectForMany(client, operations);
+    }
+
     final byte[] key(final @Nullable String text) {
         return keyOptions.key(client.reach(), text);
     }

@@ -76,6 +76,7 @@ public final class PurgeCommand extends KeyCommand {
             // The promise last: it keeps writers out until the state is gone.
             purge(connected, AtomicNames.stateOf(key), state, "state: ");
             purge(connected, AtomicNames.promiseOf(key), promise, "promise: ");
+            warn("the fencing tokens of this key may go back: whatever checks them must forget the higher ones");
             return ExitCode.OK;
         }
     }

@@ -7,6 +7,7 @@ import io.quorate.engine.RingHealth;
 import io.quorate.error.ConnectionFailedException;
 import io.quorate.internal.files.BuildCommit;
 import io.quorate.internal.files.ReleaseNumber;
+import io.quorate.load.cli.option.ClockCheck;
 import io.quorate.load.cli.option.ConnectionOptions;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.NodeStatuses;
@@ -14,15 +15,10 @@ import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.option.TransportKind;
 import io.quorate.load.cli.program.ExitCode;
-import io.quorate.ring.NodeDescriptor;
-import io.quorate.transport.grpc.GrpcTransport;
-import io.quorate.transport.grpc.NodeCommits;
-import io.quorate.transport.grpc.NodeCommits.Build;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,7 +45,7 @@ import picocli.CommandLine.Spec;
                     + " shorter.",
             "",
             "The lines 'space' show how full each node is, and 'purge' what keeps it from purging dead atomic keys."
-                    + " A full node counts as healthy: see docs/capacity.md.",
+                    + " A full node counts as healthy: see docs/capacity.md. The lines 'clock' show how far each is ahead of this machine (+), or behind it (-).",
             "",
             "The last lines show each node's release, and the commit that it was built from. Both are unknown for a node"
                     + " that is down, or runs release 3 or an older one. A node inside an application has no commit."
@@ -77,7 +73,7 @@ public final class RingCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             converter = Durations.class,
             description =
-                    "Wait up to this long for all members to be up and have a vote; exit with 1 if that does not happen.")
+                    "Wait up to this long for all members to be up, have a vote, and refuse no writes because of a clock; exit with 1 if that does not happen.")
     private @Nullable Duration waitHealthy;
 
     @Option(names = "--json", description = "Print the same as one line of JSON.")
@@ -110,17 +106,24 @@ public final class RingCommand implements Callable<Integer> {
             if (mustBeHealthy && !healthy && !isLast) {
                 return LOOK_AGAIN;
             }
+            final MemberView members = MemberView.of(client, reach);
+            if (mustBeHealthy && members.hasClockProblem() && !isLast) {
+                return LOOK_AGAIN;
+            }
             final PrintWriter out = spec.commandLine().getOut();
             if (isJson) {
-                out.println(RingJson.of(client, buildsOf(client.nodes()), bytes));
+                out.println(RingJson.of(client, members, bytes));
             } else {
-                print(out, client, bytes);
+                print(out, client, members, bytes);
             }
             out.flush();
-            if (mustBeHealthy && !healthy) {
+            if (mustBeHealthy && (!healthy || members.hasClockProblem())) {
                 spec.commandLine()
                         .getErr()
-                        .println("quorate: --wait-healthy timed out: not all members are up and have a vote");
+                        .println("quorate: --wait-healthy timed out: "
+                                + (healthy
+                                        ? "a clock makes a member refuse writes"
+                                        : "not all members are up and have a vote, or the ring has a problem"));
                 return ExitCode.FAILED;
             }
             return ExitCode.OK;
@@ -132,15 +135,18 @@ public final class RingCommand implements Callable<Integer> {
         }
     }
 
-    private void print(final PrintWriter out, final QuorateClient client, final byte @Nullable [] bytes)
-            throws InterruptedException {
+    private void print(
+            final PrintWriter out,
+            final QuorateClient client,
+            final MemberView members,
+            final byte @Nullable [] bytes) {
         final RingHealth health = client.ringHealth();
         out.println("epoch    " + (health.epoch() == 0 ? "none (servers as named)" : health.epoch()));
         if (!health.healthy()) {
             out.println("problem  " + OptionNames.in(String.valueOf(health.problem())));
         }
         out.println("members  " + health.members());
-        final List<NodeStatus> nodes = NodeStatuses.sorted(client.nodes());
+        final List<NodeStatus> nodes = members.nodes();
         for (final NodeStatus node : nodes) {
             out.println("  " + node.name() + "  " + NodeStatuses.text(node));
         }
@@ -148,36 +154,23 @@ public final class RingCommand implements Callable<Integer> {
             placement(out, client.explain(bytes));
         }
         // Last, so that the other lines stay where scripts expect them.
+        SpaceLines.print(out, members);
+        final ClockCheck clocks = members.clocks();
+        nodes.forEach(node -> out.println("clock    " + node.name() + "  " + clocks.textOf(node)));
         if (reach.transportKind() != TransportKind.REDIS) {
-            SpaceLines.print(out, nodes);
-            printBuilds(out, nodes, buildsOf(nodes));
+            printBuilds(out, members);
         }
     }
 
-    private static void printBuilds(
-            final PrintWriter out, final List<NodeStatus> nodes, final Map<String, Build> builds) {
-        for (final NodeStatus node : nodes) {
-            final int release = builds.getOrDefault(node.name(), Build.UNKNOWN).release();
+    private static void printBuilds(final PrintWriter out, final MemberView members) {
+        for (final NodeStatus node : members.nodes()) {
+            final int release = members.buildOf(node).release();
             out.println("release  " + node.name() + "  "
                     + (release == ReleaseNumber.UNKNOWN ? "unknown" : Integer.toString(release)));
         }
-        for (final NodeStatus node : nodes) {
-            final String commit =
-                    builds.getOrDefault(node.name(), Build.UNKNOWN).commit();
-            out.println("commit   " + node.name() + "  " + BuildCommit.abbreviated(commit));
-        }
-    }
-
-    private Map<String, Build> buildsOf(final List<NodeStatus> nodes) throws InterruptedException {
-        if (reach.transportKind() == TransportKind.REDIS) {
-            return Map.of();
-        }
-        final List<NodeDescriptor> asked = nodes.stream()
-                .filter(node -> node.connected() && !node.olderServer())
-                .map(node -> new NodeDescriptor(node.name(), node.address(), 1, ""))
-                .toList();
-        try (GrpcTransport transport = reach.grpcTransport()) {
-            return NodeCommits.askBuilds(transport, asked, reach.dialTimeout());
+        for (final NodeStatus node : members.nodes()) {
+            out.println("commit   " + node.name() + "  "
+                    + BuildCommit.abbreviated(members.buildOf(node).commit()));
         }
     }
 

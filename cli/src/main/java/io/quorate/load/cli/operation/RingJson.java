@@ -12,23 +12,21 @@ import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.ring.NodeSpace;
 import io.quorate.transport.grpc.NodeCommits.Build;
 import java.util.HexFormat;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code quorate ring --json} prints. What is unknown is null. */
 final class RingJson {
     private RingJson() {}
 
-    static JsonObject of(final QuorateClient client, final Map<String, Build> builds, final byte @Nullable [] key) {
+    static JsonObject of(final QuorateClient client, final MemberView view, final byte @Nullable [] key) {
         final RingHealth health = client.ringHealth();
         final JsonObject ring = new JsonObject();
         ring.addProperty("epoch", health.epoch());
-        ring.addProperty("healthy", NodeStatuses.areHealthy(client));
+        ring.addProperty("healthy", NodeStatuses.areHealthy(client) && !view.hasClockProblem());
         ring.addProperty("problem", health.problem());
         ring.addProperty("warning", health.warning());
         final JsonArray members = new JsonArray();
-        NodeStatuses.sorted(client.nodes())
-                .forEach(node -> members.add(memberOf(node, builds.getOrDefault(node.name(), Build.UNKNOWN))));
+        view.nodes().forEach(node -> members.add(memberOf(node, view)));
         ring.add("members", members);
         if (key != null) {
             final Explanation placed = client.explain(key);
@@ -42,7 +40,8 @@ final class RingJson {
         return ring;
     }
 
-    private static JsonObject memberOf(final NodeStatus node, final Build build) {
+    private static JsonObject memberOf(final NodeStatus node, final MemberView view) {
+        final Build build = view.buildOf(node);
         final JsonObject member = new JsonObject();
         member.addProperty("name", node.name());
         member.addProperty("address", node.address());
@@ -51,8 +50,12 @@ final class RingJson {
         member.addProperty("problem", node.lastProblem() == null ? node.noVote() : node.lastProblem());
         member.addProperty("release", build.release() == ReleaseNumber.UNKNOWN ? null : build.release());
         member.addProperty("commit", build.commit());
-        final NodeSpace space = node.space();
+        final NodeSpace space = view.spaceOf(node);
         member.add("space", space == null ? null : spaceOf(space));
+        member.addProperty(
+                "clockOffsetMs",
+                node.clockOffsetMs().isPresent() ? node.clockOffsetMs().getAsLong() : null);
+        member.addProperty("clockProblem", view.clocks().problemOf(node));
         return member;
     }
 

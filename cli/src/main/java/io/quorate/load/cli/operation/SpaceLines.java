@@ -3,19 +3,18 @@ package io.quorate.load.cli.operation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.ring.NodeSpace;
 import java.io.PrintWriter;
-import java.util.List;
 
 /** What {@code quorate ring} says of each member's space. It avoids "up" and "down", which scripts search for. */
 final class SpaceLines {
     private SpaceLines() {}
 
-    static void print(final PrintWriter out, final List<NodeStatus> nodes) {
-        for (final NodeStatus node : nodes) {
-            final NodeSpace space = node.space();
+    static void print(final PrintWriter out, final MemberView members) {
+        for (final NodeStatus node : members.nodes()) {
+            final NodeSpace space = members.spaceOf(node);
             out.println("space    " + node.name() + "  " + (space == null ? "unknown" : text(space)));
         }
-        for (final NodeStatus node : nodes) {
-            final NodeSpace space = node.space();
+        for (final NodeStatus node : members.nodes()) {
+            final NodeSpace space = members.spaceOf(node);
             if (space != null && space.purgeObstacle() != null) {
                 out.println("purge    " + node.name() + "  blocked: " + space.purgeObstacle());
             }

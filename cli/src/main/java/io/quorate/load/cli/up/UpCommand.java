@@ -1,8 +1,11 @@
 package io.quorate.load.cli.up;
 
 import io.quorate.QuorateClient;
+import io.quorate.engine.NodeStatus;
 import io.quorate.error.ConnectionFailedException;
+import io.quorate.load.cli.option.ClockCheck;
 import io.quorate.load.cli.option.NodeStatuses;
+import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
@@ -11,6 +14,9 @@ import io.quorate.load.cli.program.Interruption;
 import io.quorate.load.cli.program.Logging;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cluster.LocalNodes;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.NodeReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
@@ -20,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -66,10 +73,23 @@ public final class UpCommand implements Callable<Integer> {
             description = "The first of three ports in a row (default: ${DEFAULT-VALUE}).")
     private int firstPort;
 
+    @Option(
+            names = "--max-memory",
+            paramLabel = "BYTES",
+            converter = Numbers.Bytes.class,
+            description =
+                    "Without --data: most memory for the keys of each node, for example 256MiB (default: 55%% of its Java heap).")
+    private @Nullable Double maxMemory;
+
     @Override
     public Integer call() throws InterruptedException {
         if (firstPort < 1 || firstPort > LAST_FIRST_PORT) {
             throw new UsageError(spec, "--port=" + firstPort + " must be 1 to " + LAST_FIRST_PORT);
+        }
+        if (maxMemory != null && data != null) {
+            throw new UsageError(
+                    spec,
+                    "--max-memory limits nodes in memory, and those with --data use their disk: remove one of them");
         }
         final List<Integer> ports =
                 IntStream.range(firstPort, firstPort + NODES).boxed().toList();
@@ -125,20 +145,43 @@ public final class UpCommand implements Callable<Integer> {
 
     private LocalNodes start(final List<Integer> ports, final Path logs) throws InterruptedException {
         try {
-            return LocalNodes.startOn(ports, List.of(), logs, data);
+            return LocalNodes.startOn(ports, nodeOptions(), logs, data);
         } catch (final IOException e) {
             throw new CommandFailure(ExitCode.CANNOT_CONNECT, "cannot start nodes: " + e.getMessage(), e);
         }
     }
 
+    private List<String> nodeOptions() {
+        return maxMemory == null ? List.of() : List.of("--max-memory=" + maxMemory.longValue());
+    }
+
+    /** Only stored data can remember another time. The nodes must run all the same, to be mended. */
+    private void warnOfClocks(final List<NodeStatus> nodes) throws InterruptedException {
+        if (data == null) {
+            return;
+        }
+        try (GrpcTransport transport =
+                GrpcTransport.create(GrpcTransportOptions.builder().build())) {
+            final ClockCheck clocks = new ClockCheck(
+                    nodes,
+                    NodeReport.ask(transport, NodeStatuses.reachable(nodes), Duration.ofSeconds(VOTE_TIMEOUT_S)));
+            nodes.stream()
+                    .map(clocks::problemOf)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .ifPresent(problem -> say("the cluster " + problem));
+        }
+    }
+
     /** Returns false after an interruption. */
-    private static boolean awaitVotes(final String url, final Interruption interruption) throws InterruptedException {
+    private boolean awaitVotes(final String url, final Interruption interruption) throws InterruptedException {
         final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(VOTE_TIMEOUT_S);
         do {
             // A new client asks all members.
             try (QuorateClient client = QuorateClient.connect(url)) {
                 NodeStatuses.await(client, Duration.ofNanos(POLL_NS));
                 if (NodeStatuses.areHealthy(client)) {
+                    warnOfClocks(client.nodes());
                     return true;
                 }
             } catch (final ConnectionFailedException e) {
@@ -182,7 +225,7 @@ public final class UpCommand implements Callable<Integer> {
     private String commandOf(final String node, final List<String> all) {
         final String command = "quorate node --listen " + node + " --peers " + String.join(",", all);
         if (data == null) {
-            return command;
+            return String.join(" ", command, String.join(" ", nodeOptions())).strip();
         }
         final Path folder = LocalNodes.folderOf(data.toAbsolutePath(), firstPort + all.indexOf(node));
         return command + " --data '" + folder.toString().replace("'", "'\\''") + "'";

@@ -80,6 +80,9 @@ class ImportFileTest {
                 utf8(file.replace("\"42\"", "42")
                         .replace("\"Zoë\"", "\"Zo\\u00eb\",\"expires\":null")
                         .replace("07:08:09.123Z", "09:08:09.123+02:00")),
+                utf8(file.replace("123Z", "123+0000")),
+                utf8(file.replace("T07:08:09.123Z", " 12:38:09.123 +0530")),
+                utf8(file.replace("T07:08:09.123Z", " 05:08:09.123-02")),
                 utf8(file.replaceAll(".*\"(format|end)\".*", "")))) {
             assertEquals(file, exportOf(read(variant)));
         }

@@ -238,12 +238,20 @@ class AtomicCommandsTest {
         nodes.plant(1, AtomicNames.promiseOf(bytes), null, future);
         refuse("'quorate purge --atomic'", "atomic", "increment", "--binary", key);
 
-        assertTrue(succeed("purge", "--atomic", "--binary", key).contains("promise: purged version " + future));
+        assertTrue(purge(key).contains("promise: purged version " + future));
         assertEquals("2\n", succeed("atomic", "increment", "--binary", key));
 
         nodes.plant(2, AtomicNames.stateOf(bytes), "any", future);
-        assertTrue(succeed("purge", "--atomic", "--binary", key).contains("state: purged version " + future));
+        assertTrue(purge(key).contains("state: purged version " + future));
         succeed("atomic", "put", "--binary", key, "right");
         assertEquals("right", succeed("atomic", "get", "--binary", key));
+    }
+
+    private String purge(final String key) {
+        final Cli.Result result =
+                Cli.run("purge", "--atomic", "--binary", key, "--timeout=30s", "--target=" + nodes.target());
+        assertEquals(0, result.exitCode(), result::toString);
+        assertTrue(result.err().contains("fencing tokens of this key may go back"), result::toString);
+        return result.out();
     }
 }

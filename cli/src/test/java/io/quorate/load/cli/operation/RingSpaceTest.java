@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +44,7 @@ class RingSpaceTest {
             assertTrue(
                     ring.out()
                             .matches(
-                                    "epoch    1\nmembers  3\n(  \\S+  up\n){3}(space .*\n){3}(release .*\n){3}(commit .*\n){3}"),
+                                    "epoch    1\nmembers  3\n(  \\S+  up\n){3}(space .*\n){3}(clock .*\n){3}(release .*\n){3}(commit .*\n){3}"),
                     ring.out());
             assertTrue(
                     ring.out()
@@ -60,7 +61,9 @@ class RingSpaceTest {
                 new NodeSpace(1024, NodeSpace.UNKNOWN, NodeSpace.UNKNOWN, NodeSpace.UNKNOWN, "b:1 does not answer");
         final StringWriter out = new StringWriter();
 
-        SpaceLines.print(new PrintWriter(out), List.of(status("a:1", space), status("b:1", null)));
+        SpaceLines.print(
+                new PrintWriter(out),
+                new MemberView(List.of(status("a:1", space), status("b:1", null)), Map.of(), Map.of()));
 
         assertEquals(
                 List.of(

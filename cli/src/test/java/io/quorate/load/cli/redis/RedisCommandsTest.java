@@ -3,6 +3,7 @@ package io.quorate.load.cli.redis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.QuorateClient;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.Quorate;
@@ -239,5 +240,49 @@ class RedisCommandsTest {
                 ExitCode.USAGE,
                 Cli.run("redis", "init", "--target=a:1", "--durability=x"),
                 "checked, assumed or forgetful");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldKeepAllKeysWhenEveryMemberIsReplacedByCommands() {
+        final String[] first = start().split(",", -1);
+        final String old = "--target=" + String.join(",", first);
+        final String[] all = start().split(",", -1);
+        final String url = "quorate+redis://" + all[3] + "?timeout=20s&dial-timeout=20s";
+        succeed(Cli.run("redis", "init", old, "--vnodes=16"), "a member");
+        fail(ExitCode.USAGE, Cli.run("redis", "remove", old, first[0], first[1]), "a quorum needs 2");
+        fail(
+                ExitCode.USAGE,
+                Cli.run("redis", "remove", old, "localhost:" + servers.get(0).port()),
+                "use that name");
+        succeed(Cli.run("redis", "add", old, all[3]), "epoch 2");
+        succeed(Cli.run("redis", "add", old, all[3]), "epoch 2");
+        try (QuorateClient client = QuorateClient.connect(url)) {
+            for (int key = 0; key < 50; key++) {
+                client.put("key" + key, "plain");
+                client.atomic().put("key" + key, "atomic");
+            }
+            servers.get(2).kill();
+            fail(ExitCode.CANNOT_CONNECT, Cli.run("redis", "add", old, all[4], all[5]), "add --skip");
+            succeed(Cli.run("redis", "add", old, all[4], all[5], "--skip=" + first[2]), "epoch 3");
+            succeed(Cli.run("redis", "remove", "--target=" + url, first[0], first[1], first[2]), "epoch 4");
+            servers.subList(0, 2).forEach(TestRedis::kill);
+
+            for (int key = 0; key < 50; key++) {
+                assertEquals("plain", client.get("key" + key).text());
+                assertEquals("atomic", client.atomic().get("key" + key).text());
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldShowItAndStayHealthyWhenAServerIsFull() {
+        final String target = "--target=quorate+redis://" + start() + "?dial-timeout=20s";
+        succeed(Cli.run("redis", "init", target), "a member");
+        servers.get(0).run("CONFIG", "SET", "maxmemory", "500kb");
+
+        succeed(Cli.run("ring", target, "--wait-healthy=30s"), "  full: see");
+        succeed(Cli.run("ring", target, "--json"), "\"full\":true");
     }
 }

@@ -191,6 +191,11 @@ class PurgedKeysRestoreTest {
         restore(fresh, ExitCode.OK, "restored 3 keys", from);
 
         restore(fresh, ExitCode.USAGE, "restore into an empty cluster", from);
-        restore(fresh, ExitCode.OK, "restored 3 keys", from, "--doubtful-keys=keep");
+        restore(
+                fresh,
+                ExitCode.OK,
+                "restored 0 keys into 1 node; 3 keys had that version already",
+                from,
+                "--doubtful-keys=keep");
     }
 }

@@ -364,7 +364,7 @@ class RestoreCommandTest {
         final Cli.Result again = restore(backup);
 
         assertSays(again, isWiped ? "begins at the start" : "resumes after the ");
-        assertSays(again, "restored 300 keys into 4 nodes");
+        assertSays(again, " keys into 4 nodes, after the ");
         cluster.assertHolds(RECORDS);
     }
 

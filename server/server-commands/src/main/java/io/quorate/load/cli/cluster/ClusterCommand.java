@@ -1,5 +1,6 @@
 package io.quorate.load.cli.cluster;
 
+import io.quorate.load.cli.restore.ResetClockCommand;
 import io.quorate.load.cli.restore.RestoreCommand;
 import picocli.CommandLine.Command;
 
@@ -19,6 +20,7 @@ import picocli.CommandLine.Command;
             RezoneCommand.class,
             RepairCommand.class,
             RestoreCommand.class,
+            ResetClockCommand.class,
             ResumeCommand.class,
             RollbackCommand.class
         },

@@ -10,10 +10,17 @@ import picocli.CommandLine.Spec;
         name = "redis",
         footer = {"Example:", "  quorate redis init --target quorate+redis://a:6379,b:6379,c:6379"},
         description = {
-            "Turns Redis or Valkey servers into cluster replicas, and rebuilds those that have lost data.",
+            "Turns Redis or Valkey servers into cluster replicas, changes the members, and rebuilds those that have lost data.",
             "Loads and single operations can use such servers: add --transport=redis."
         },
-        subcommands = {InitCommand.class, RebuildCommand.class, ConfigureCommand.class, SweepCommand.class},
+        subcommands = {
+            InitCommand.class,
+            RebuildCommand.class,
+            AddServersCommand.class,
+            RemoveServersCommand.class,
+            ConfigureCommand.class,
+            SweepCommand.class
+        },
         synopsisSubcommandLabel = "COMMAND")
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RedisCommand implements Runnable {
@@ -22,6 +29,6 @@ public final class RedisCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new UsageError(spec, "no command given: use init or rebuild, or configure or sweep");
+        throw new UsageError(spec, "no command given: use init or rebuild, or add, remove, configure or sweep");
     }
 }

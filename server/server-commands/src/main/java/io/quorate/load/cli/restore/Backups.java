@@ -79,7 +79,8 @@ final class Backups implements AutoCloseable {
                             label.time().toEpochMilli(),
                             label.isTimeExact(),
                             origin.mayHavePurged() ? graceMs : NodeConfig.KEEP_TOMBSTONES,
-                            origin.atomicPurgedUpTo()),
+                            origin.atomicPurgedUpTo(),
+                            origin.clockReset()),
                     recordsOf(reader)));
         });
         return copies;

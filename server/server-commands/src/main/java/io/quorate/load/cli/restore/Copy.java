@@ -31,13 +31,18 @@ final class Copy {
      * @param isExact false if the copy may be older than {@code timeMs}
      * @param graceMs the time after which its cluster may have purged a tombstone
      * @param atomicPurgedUpTo its cluster had purged no record of an atomic key with a higher timestamp
+     * @param clockReset the number of the latest reset of its cluster's clock, or 0
      */
-    record Age(long timeMs, boolean isExact, long graceMs, long atomicPurgedUpTo) {
+    record Age(long timeMs, boolean isExact, long graceMs, long atomicPurgedUpTo, long clockReset) {
         /** The age of a running node. Its cluster purges a tombstone only when no replica has an older version. */
         static final Age LIVE = new Age(0, true, NodeConfig.KEEP_TOMBSTONES);
 
         Age(final long timeMs, final boolean isExact, final long graceMs) {
             this(timeMs, isExact, graceMs, 0);
+        }
+
+        Age(final long timeMs, final boolean isExact, final long graceMs, final long atomicPurgedUpTo) {
+            this(timeMs, isExact, graceMs, atomicPurgedUpTo, 0);
         }
     }
 

@@ -27,12 +27,8 @@ import java.util.function.Predicate;
 final class Destination implements AutoCloseable {
 
     private static final int MAX_CONCURRENT_CALLS = 32;
-    private static final int BATCH_BYTES = 512 << 10;
-    /** The space that every node allows in a message in addition to its longest value. */
-    private static final int SPARE_BYTES = 32 << 10;
-    /** The bytes of a record's version, lengths and field tags. */
-    private static final int RECORD_OVERHEAD_BYTES = 40;
 
+    private final RestoreCounts counts = new RestoreCounts();
     private final RingState state;
     private final RingSnapshot ring;
     private final long connectedMs = System.currentTimeMillis();
@@ -90,6 +86,10 @@ final class Destination implements AutoCloseable {
                 && RecordImport.mayBeDeleted(record, purgedUpTo, connectedMs - HybridLogicalClock.DEFAULT_MAX_AHEAD_MS);
     }
 
+    RestoreCounts counts() {
+        return counts;
+    }
+
     List<String> names() {
         return members.stream().map(member -> member.name).toList();
     }
@@ -102,7 +102,7 @@ final class Destination implements AutoCloseable {
 
     /** Whether a record can be added before the next {@link #flush}. */
     boolean hasCapacityFor(final PeerEntry record) {
-        return replicasOf(record).stream().allMatch(member -> member.hasCapacityFor(record));
+        return replicasOf(record).stream().allMatch(member -> member.batch.hasCapacityFor(record));
     }
 
     /** Buffers a record for the next {@link #flush}. */
@@ -120,7 +120,7 @@ final class Destination implements AutoCloseable {
     void flush(final boolean refusesDeleted) throws IOException, InterruptedException {
         final List<Callable<Member>> calls = members.stream()
                 .filter(member -> !member.batch.isEmpty())
-                .<Callable<Member>>map(member -> () -> member.send(state, refusesDeleted))
+                .<Callable<Member>>map(member -> () -> member.send(state, refusesDeleted, counts))
                 .toList();
         for (final Future<Member> call : callers.invokeAll(calls)) {
             try {
@@ -130,6 +130,7 @@ final class Destination implements AutoCloseable {
                         e.getCause() == null ? e.getMessage() : e.getCause().getMessage(), e);
             }
         }
+        counts.endBatch();
     }
 
     private List<Member> replicasOf(final PeerEntry record) {
@@ -151,19 +152,13 @@ final class Destination implements AutoCloseable {
         private final String name;
         private final RestoreCalls calls;
         private final Description description;
-        private final long maxBytes;
-        private final List<PeerEntry> batch = new ArrayList<>();
-        private long bytes;
+        private final RecordBatch batch;
 
         Member(final String name, final RestoreCalls calls, final Description description) {
             this.name = name;
             this.calls = calls;
             this.description = description;
-            this.maxBytes = Math.min(BATCH_BYTES, (long) description.maxValueBytes() + SPARE_BYTES);
-        }
-
-        boolean hasCapacityFor(final PeerEntry record) {
-            return batch.isEmpty() || (batch.size() < RecordImport.MAX_RECORDS && bytes + sizeOf(record) <= maxBytes);
+            this.batch = new RecordBatch(description.maxValueBytes());
         }
 
         void add(final PeerEntry record) throws IOException {
@@ -174,26 +169,17 @@ final class Destination implements AutoCloseable {
                 throw new IOException(name + " needs the limits of the old cluster's nodes: " + problem);
             }
             batch.add(record);
-            bytes += sizeOf(record);
         }
 
-        Member send(final RingState ring, final boolean refusesDeleted) throws IOException {
+        Member send(final RingState ring, final boolean refusesDeleted, final RestoreCounts counts) throws IOException {
+            final List<PeerEntry> records = batch.take();
             try {
-                if (refusesDeleted) {
-                    calls.writeUnlessDeleted(ring, batch);
-                } else {
-                    calls.write(ring, batch);
-                }
+                counts.add(records, calls.importRecords(ring, records, refusesDeleted));
             } catch (final IOException e) {
                 throw new IOException(name + " takes no records: " + e.getMessage(), e);
             }
-            batch.clear();
-            bytes = 0;
-            return this;
-        }
 
-        private static long sizeOf(final PeerEntry record) {
-            return (long) record.key().length + record.value().length + RECORD_OVERHEAD_BYTES;
+            return this;
         }
     }
 }

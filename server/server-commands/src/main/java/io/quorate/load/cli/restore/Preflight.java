@@ -6,7 +6,9 @@ import io.quorate.load.cli.program.ExitCode;
 import io.quorate.node.PeerEntry;
 import io.quorate.transport.grpc.RestoreCalls.Description;
 import io.quorate.validation.KeyText;
+import io.quorate.version.HybridLogicalClock;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * keys or bring deleted ones back.
  */
 final class Preflight {
+
+    /** Begins the line that counts all records of the backups. */
+    static final String TOTAL = "to restore: ";
 
     private static final int MAX_GAPS_SHOWN = 5;
 
@@ -62,6 +67,11 @@ final class Preflight {
      */
     void checkAge(
             final Source source, final List<String> members, final List<Description> destination, final long nowMs) {
+        for (final Description node : destination) {
+            if (source.isOf(node.history())) {
+                requireClockReset(source, node.clockReset(), "use 'quorate export --backup' and 'quorate import'");
+            }
+        }
         if (doubtful == DoubtfulKeys.KEEP) {
             return;
         }
@@ -74,6 +84,28 @@ final class Preflight {
                 }
             }
         }
+    }
+
+    private static void requireClockReset(final Source source, final long number, final String advice) {
+        for (final Copy copy : source.copies()) {
+            if (copy.age().clockReset() < number) {
+                throw refusal(copy.name()
+                        + " is from before a 'quorate cluster reset-clock', so its versions may hide later writes: "
+                        + advice);
+            }
+        }
+    }
+
+    /** A new cluster has no floor, and its ballots start at its clock. */
+    void warnOfFutureTokens(final Source source, final long nowMs) {
+        source.copies().stream()
+                .mapToLong(copy -> HybridLogicalClock.wallMsOf(copy.age().atomicPurgedUpTo()))
+                .filter(floorMs -> floorMs - nowMs > HybridLogicalClock.DEFAULT_MAX_AHEAD_MS)
+                .max()
+                .ifPresent(
+                        floorMs -> say.accept(
+                                "the clocks of these backups had reached " + Instant.ofEpochMilli(floorMs)
+                                        + ", so fencing tokens go back: run 'quorate cluster reset-clock' before you start clients"));
     }
 
     /** Returns why a backup is unsafe for a node that has purged tombstones, or null if it is safe. */
@@ -122,6 +154,13 @@ final class Preflight {
 
     /** Reads the backups completely, and returns how many keys would be restored. */
     long checkBackups(final Source source, final Predicate<PeerEntry> isForgotten) throws IOException {
+        requireClockReset(
+                source,
+                source.copies().stream()
+                        .mapToLong(copy -> copy.age().clockReset())
+                        .max()
+                        .orElseThrow(),
+                "name only backups from before it, or only later ones");
         final List<String> incomplete = source.copies().stream()
                 .filter(copy -> !copy.origin().isComplete())
                 .map(Copy::name)
@@ -249,7 +288,7 @@ final class Preflight {
         }
 
         void print() {
-            say.accept("to restore: " + Numbers.counted(restoredCount - tombstoneCount, "value") + " and "
+            say.accept(TOTAL + Numbers.counted(restoredCount - tombstoneCount, "value") + " and "
                     + Numbers.counted(tombstoneCount, "tombstone"));
             if (unownedCount > 0) {
                 say.accept("left out: " + Numbers.counted(unownedCount, "record") + " that members no longer owned");

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
         name = "restore",
         description = {
             "Writes the keys of node backups, with their versions, into a running cluster of any size and any addresses."
-                    + " The highest version of each key wins, deletes included.",
+                    + " The highest version of each key wins, deletes included. So it undoes no write: for that, see 'quorate export --backup'.",
             "It first says how often the backups cover each part of the ring, and exits with 2 if acknowledged writes"
                     + " may be missing. If it is stopped, run it again: it resumes where it stopped."
         },
@@ -80,21 +80,6 @@ public final class RestoreCommand implements Callable<Integer> {
             description =
                     "File with the secret key of a cluster's hash. Repeat it if the two clusters have different keys.")
     private List<Path> hashKeyFiles = List.of();
-
-    @Option(
-            names = "--accept-loss",
-            description = "Restore what is there, although parts of the ring are covered too seldom or backups are"
-                    + " incomplete.")
-    private boolean acceptsLoss;
-
-    @Option(
-            names = DoubtfulKeys.OPTION,
-            paramLabel = "CHOICE",
-            defaultValue = "refuse",
-            description =
-                    "What to do with keys that older backups have, and that may have been deleted before the newer"
-                            + " ones: refuse, keep or drop (default: ${DEFAULT-VALUE}).")
-    private DoubtfulKeys doubtful;
 
     @Option(names = "--mix-clusters", description = "Take backups of different clusters, one cluster after the other.")
     private boolean mixesClusters;
@@ -186,10 +171,9 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private List<Source> sourcesOf(final Backups backups, final Placements placements) {
-        final MemberLists lists = from.memberLists();
+
         backups.open(from.folders(), this::say);
-        final List<Source> sources = Source.ofBackups(
-                backups.copies(placements, lists, from.graceMs()), from.writeQuorum(backups.declaredWriteQuorum()));
+        final List<Source> sources = from.rules().sourcesOf(backups, placements);
         if (!mixesClusters) {
             Preflight.requireOneCluster(sources);
         }
@@ -217,7 +201,8 @@ public final class RestoreCommand implements Callable<Integer> {
     private int restore(final List<Source> sources, final @Nullable Destination destination)
             throws IOException, InterruptedException {
         final ProgressPrinter progress = new ProgressPrinter(this::sayOnStderr);
-        final Preflight preflight = new Preflight(acceptsLoss, doubtful, isDryRun, this::say, progress);
+        final Preflight preflight =
+                new Preflight(from.rules().acceptsLoss(), from.rules().doubtful(), isDryRun, this::say, progress);
         final OptionalLong totalCount = check(sources, destination, preflight);
         if (isDryRun || destination == null) {
             say("dry run: nothing was written");
@@ -225,8 +210,9 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         final double keysPerS = rate == null ? Double.POSITIVE_INFINITY : rate;
         final Checkpoint checkpoint = checkpointOf(sources, destination, totalCount);
-        final long restoredCount =
-                new Transfer(destination, checkpoint, doubtful, keysPerS, totalCount, progress).run(sources);
+        final long earlierCount = new Transfer(
+                        destination, checkpoint, from.rules().doubtful(), keysPerS, totalCount, progress)
+                .run(sources);
         for (final Source source : sources) {
             final String gaps = preflight.gapsOf(source);
             if (!gaps.isEmpty()) {
@@ -237,8 +223,10 @@ public final class RestoreCommand implements Callable<Integer> {
                 preflight.checkReservedKeys(source, problem -> new CommandFailure(ExitCode.FAILED, problem));
             }
         }
-        say("restored " + Numbers.counted(restoredCount, "key") + " into "
-                + Numbers.counted(destination.descriptions().size(), "node"));
+        say("restored " + Numbers.counted(destination.counts().restored(), "key") + " into "
+                + Numbers.counted(destination.descriptions().size(), "node")
+                + (earlierCount == 0 ? "" : ", after the " + earlierCount + " of an earlier run")
+                + destination.counts().remarks());
         return ExitCode.OK;
     }
 
@@ -258,6 +246,7 @@ public final class RestoreCommand implements Callable<Integer> {
             if (destination != null) {
                 preflight.checkAge(source, destination.names(), destination.descriptions(), System.currentTimeMillis());
             }
+            preflight.warnOfFutureTokens(source, System.currentTimeMillis());
             if (sources.size() > 1) {
                 say("the cluster of " + source.names() + ":");
             }
@@ -275,7 +264,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 .toList();
         final Checkpoint checkpoint = new Checkpoint(
                 checkpointFile,
-                copies + " " + doubtful + " " + totalCount + " " + destination.identity(),
+                copies + " " + from.rules().doubtful() + " " + totalCount + " " + destination.identity(),
                 this::sayOnStderr);
         if (from.folders().isEmpty()) {
             // In a running cluster, keys that an earlier run has copied may have changed since.

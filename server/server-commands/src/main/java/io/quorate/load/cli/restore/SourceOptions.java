@@ -1,11 +1,8 @@
 package io.quorate.load.cli.restore;
 
-import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.ServerList;
 import io.quorate.load.cli.program.UsageError;
-import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.ring.RingConfig;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
@@ -17,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -49,44 +47,22 @@ final class SourceOptions {
     @Option(names = "--from-plaintext", description = "Use the TLS options only for the cluster to restore into.")
     private boolean isPlaintext;
 
-    @Option(
-            names = "--from-write-quorum",
-            paramLabel = "W",
-            description =
-                    "The smallest W that clients of the old cluster have used. Each key needs the data of N - W + 1"
-                            + " replicas, and an atomic key of at least half of them (default: what was declared, or else "
-                            + DEFAULT_WRITE_QUORUM + ").")
-    private @Nullable Integer writeQuorum;
+    @Mixin
+    private BackupRules rules = new BackupRules();
 
-    @Option(
-            names = MemberLists.OPTION,
-            paramLabel = "MEMBERS",
-            description =
-                    "All members of the old cluster, as HOST:PORT[=WEIGHT][@ZONE],..., for backups that do not list"
-                            + " them; checked against their fingerprint. Repeat it if members have changed.")
-    private List<String> memberLists = List.of();
-
-    @Option(
-            names = "--from-tombstone-grace",
-            paramLabel = "DURATION",
-            converter = Durations.class,
-            defaultValue = "240h",
-            description = "The --tombstone-grace of the old cluster, for backups that do not tell it; 0s: for ever"
-                    + " (default: ${DEFAULT-VALUE}).")
-    private Duration grace;
+    BackupRules rules() {
+        return rules;
+    }
 
     void check() {
         if (folders.isEmpty() == (from == null)) {
             throw new UsageError(spec, "name either backups, or a running cluster with " + RunningCluster.OPTION);
         }
-        if (writeQuorum != null && (writeQuorum < 1 || writeQuorum > RingConfig.MAX_REPLICATION_FACTOR)) {
-            throw new UsageError(
-                    spec, "--from-write-quorum=" + writeQuorum + " must be 1 to " + RingConfig.MAX_REPLICATION_FACTOR);
-        }
+        rules.check();
         if (from == null && isPlaintext) {
             throw new UsageError(spec, "--from-plaintext is only for " + RunningCluster.OPTION + ": leave it out");
         }
-        if (from != null && !memberLists.isEmpty()) {
+        if (from != null && rules.listsMembers()) {
             throw new UsageError(spec, MemberLists.OPTION + " is only for backups: leave it out");
         }
     }
@@ -166,22 +142,11 @@ final class SourceOptions {
     }
 
     int writeQuorum(final OptionalInt declared) {
-        if (writeQuorum != null) {
-            return writeQuorum;
-        }
+
         final ClientUrl url = url();
         final Integer ofUrl = url == null ? null : url.get(Parameter.WRITE_QUORUM, Integer.class);
         // Other clients may use a lower one, so a URL never raises it.
-        return Math.min(declared.orElse(DEFAULT_WRITE_QUORUM), ofUrl == null ? Integer.MAX_VALUE : ofUrl);
-    }
-
-    MemberLists memberLists() {
-        final MemberLists lists = new MemberLists();
-        memberLists.forEach(text -> lists.add(MemberLists.parse(spec, text)));
-        return lists;
-    }
-
-    long graceMs() {
-        return grace.isZero() ? NodeConfig.KEEP_TOMBSTONES : grace.toMillis();
+        return rules.writeQuorumOr(
+                Math.min(declared.orElse(DEFAULT_WRITE_QUORUM), ofUrl == null ? Integer.MAX_VALUE : ofUrl));
     }
 }

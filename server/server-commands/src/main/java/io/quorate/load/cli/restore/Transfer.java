@@ -48,7 +48,7 @@ final class Transfer {
         this.progress = progress;
     }
 
-    /** Returns how many keys were written, including those of earlier runs. */
+    /** Returns how many keys earlier runs have sent. */
     long run(final List<Source> sources) throws IOException, InterruptedException {
         final Checkpoint.Point start = checkpoint.read();
         added = start;
@@ -70,7 +70,7 @@ final class Transfer {
             throw e;
         }
         checkpoint.delete();
-        return written.restoredCount();
+        return start.restoredCount();
     }
 
     private void copy(final int source, final Merge merge) throws IOException, InterruptedException {
@@ -96,8 +96,9 @@ final class Transfer {
         written = added;
         if (progress.isDue()) {
             checkpoint.save(written);
-            progress.print("restored " + written.restoredCount()
-                    + (totalCount.isPresent() ? " of " + totalCount.getAsLong() : "") + " keys");
+            progress.print("restored " + destination.counts().restored()
+                    + (totalCount.isPresent() ? " of " + totalCount.getAsLong() : "") + " keys, having sent "
+                    + written.restoredCount());
         }
         TimeUnit.NANOSECONDS.sleep(minDurationNs - (System.nanoTime() - batchBeganNs));
         batchBeganNs = System.nanoTime();

@@ -4,13 +4,16 @@ import io.quorate.engine.Replication;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.redis.RedisServer;
+import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.Transport;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.redis.RedisDurability;
+import io.quorate.transport.redis.RedisMembers;
 import io.quorate.transport.redis.RedisNames;
 import io.quorate.transport.redis.RedisRebuild;
 import io.quorate.transport.redis.RedisRing;
@@ -152,6 +155,43 @@ public final class RedisServers {
         } catch (final IllegalArgumentException e) {
             throw unusable(e);
         }
+    }
+
+    /** Like {@code RedisMembers.Change}, for classes that are loaded without the Redis jar. */
+    public record MemberChange(
+            List<NodeDescriptor> added,
+            List<NodeDescriptor> removed,
+            List<NodeDescriptor> skipped,
+            boolean isResumed) {}
+
+    /** Adds and removes members. */
+    public void changeMembers(
+            final List<NodeDescriptor> servers,
+            final MemberChange change,
+            final @Nullable KeyHash keyedHash,
+            final String durability,
+            final Consumer<String> progress)
+            throws InterruptedException {
+        try (Env env = new SystemEnv("redis-members")) {
+            new RedisMembers(keyedHash, durability(durability), options, env)
+                    .change(
+                            servers,
+                            new RedisMembers.Change(
+                                    change.added(), change.removed(), change.skipped(), change.isResumed()),
+                            progress);
+        } catch (final IOException e) {
+            throw failure(new IOException(
+                    e.getMessage()
+                            + ". Mend that, then repeat this command. To go on without a member that is down or has lost its data, add --skip",
+                    e));
+        } catch (final IllegalArgumentException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** {@return how full the servers are that tell it, by member name} */
+    public Map<String, NodeSpace> usage(final List<NodeDescriptor> servers) throws InterruptedException {
+        return RedisSpace.usageOf(servers, options);
     }
 
     /** Frees the expired values of atomic keys. */

@@ -1,0 +1,54 @@
+package io.quorate.load.cli.operation;
+
+import io.quorate.QuorateClient;
+import io.quorate.engine.NodeStatus;
+import io.quorate.load.cli.option.ClockCheck;
+import io.quorate.load.cli.option.ConnectionOptions;
+import io.quorate.load.cli.option.NodeStatuses;
+import io.quorate.load.cli.option.TransportKind;
+import io.quorate.ring.NodeSpace;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.NodeCommits;
+import io.quorate.transport.grpc.NodeReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code quorate ring} has found out about the members.
+ *
+ * @param nodes sorted by name
+ * @param reports by name; none for Redis servers
+ * @param redisSpace by name; Redis servers do not tell it with their ring
+ */
+record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<String, NodeSpace> redisSpace) {
+
+    static MemberView of(final QuorateClient client, final ConnectionOptions reach) throws InterruptedException {
+        final List<NodeStatus> nodes = NodeStatuses.sorted(client.nodes());
+        if (reach.transportKind() == TransportKind.REDIS) {
+            return new MemberView(nodes, Map.of(), reach.redisServers().usage(NodeStatuses.reachable(nodes)));
+        }
+        try (GrpcTransport transport = reach.grpcTransport()) {
+            return new MemberView(
+                    nodes, NodeReport.ask(transport, NodeStatuses.reachable(nodes), reach.dialTimeout()), Map.of());
+        }
+    }
+
+    NodeCommits.Build buildOf(final NodeStatus node) {
+        return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).build();
+    }
+
+    @Nullable
+    NodeSpace spaceOf(final NodeStatus node) {
+        return node.space() == null ? redisSpace.get(node.name()) : node.space();
+    }
+
+    ClockCheck clocks() {
+        return new ClockCheck(nodes, reports);
+    }
+
+    boolean hasClockProblem() {
+        return nodes.stream().map(clocks()::problemOf).anyMatch(Objects::nonNull);
+    }
+}

@@ -1,0 +1,66 @@
+package io.quorate.load.cli.redis;
+
+import io.quorate.load.cli.option.HashKeyFile;
+import io.quorate.load.cli.option.RedisServers;
+import io.quorate.load.cli.option.ServerList;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.ring.NodeDescriptor;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** What adding and removing members have in common. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+final class ChangeOptions {
+
+    static final String NOTE =
+            "All operations wait or time out while keys move. If it ends early, repeat it. See docs/redis.md.";
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Mixin
+    private MemberOptions members;
+
+    @Mixin
+    private DurabilityOption durability;
+
+    @Option(
+            names = "--skip",
+            paramLabel = "HOST:PORT",
+            description =
+                    "A member that stays, but is down or has lost its data. When it is back, repeat the command without this option, or rebuild it.")
+    private List<String> skipped = List.of();
+
+    @Option(
+            names = "--resume",
+            description = "Vouch that this very change has ended early. Needed only while a former member is down.")
+    private boolean isResumed;
+
+    @Option(
+            names = "--hash-key-file",
+            paramLabel = "FILE",
+            description = "File with the secret key of the cluster's hash, if it has one.")
+    private @Nullable Path hashKeyFile;
+
+    List<NodeDescriptor> parse(final List<String> names) {
+        return names.stream()
+                .map(name -> ServerList.parseOne(spec, "HOST:PORT", name))
+                .toList();
+    }
+
+    int change(final List<NodeDescriptor> added, final List<NodeDescriptor> removed) throws InterruptedException {
+        members.connect()
+                .changeMembers(
+                        members.servers(),
+                        new RedisServers.MemberChange(added, removed, parse(skipped), isResumed),
+                        hashKeyFile == null ? null : HashKeyFile.read(spec, hashKeyFile),
+                        durability.kind(),
+                        spec.commandLine().getOut()::println);
+        return ExitCode.OK;
+    }
+}

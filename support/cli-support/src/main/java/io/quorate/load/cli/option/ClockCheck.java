@@ -1,0 +1,62 @@
+package io.quorate.load.cli.option;
+
+import io.quorate.engine.NodeStatus;
+import io.quorate.transport.grpc.NodeReport;
+import io.quorate.version.HybridLogicalClock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Judges the members' clocks against the median of all, this machine's included. */
+public final class ClockCheck {
+
+    private static final long LIMIT_MS = HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
+
+    private final Map<String, NodeReport> reports;
+    private final long medianMs;
+
+    /** The reports are by member name, and may lack some. */
+    public ClockCheck(final List<NodeStatus> nodes, final Map<String, NodeReport> reports) {
+        this.reports = reports;
+        final long[] offsetsMs = LongStream.concat(
+                        LongStream.of(0), nodes.stream().flatMapToLong(node -> node.clockOffsetMs().stream()))
+                .sorted()
+                .toArray();
+        // The later of two, since the earlier refuses the writes of the other.
+        this.medianMs = offsetsMs[offsetsMs.length / 2];
+    }
+
+    /** {@return why a clock makes the member refuse writes, or null} */
+    public @Nullable String problemOf(final NodeStatus node) {
+        final NodeReport report = reports.getOrDefault(node.name(), NodeReport.UNKNOWN);
+        final long aheadMs = aheadMs(node);
+        if (aheadMs < -LIMIT_MS || aheadMs > report.maxBehindMs()) {
+            return "refuses writes, since its clock is " + (aheadMs < 0 ? "behind" : "far ahead of")
+                    + " the others: correct the wrong clock";
+        }
+        return report.floorLeadMs() == 0
+                ? null
+                : "refuses atomic writes for another " + TimeUnit.MILLISECONDS.toSeconds(report.floorLeadMs())
+                        + " s, since the clocks were set back: if they are right now, run 'quorate cluster reset-clock'";
+    }
+
+    /** {@return the member's offset from this machine, and what is wrong with it} */
+    public String textOf(final NodeStatus node) {
+        final String offset = node.clockOffsetMs().isEmpty()
+                ? "unknown"
+                : String.format(
+                        Locale.ROOT, "%+.1f s", Math.round(node.clockOffsetMs().getAsLong() / 1e2) / 1e1);
+        final String problem = problemOf(node);
+        if (problem != null) {
+            return offset + "  " + problem;
+        }
+        return offset + (aheadMs(node) > LIMIT_MS ? "  ahead of the others: correct it" : "");
+    }
+
+    private long aheadMs(final NodeStatus node) {
+        return node.clockOffsetMs().orElse(medianMs) - medianMs;
+    }
+}
