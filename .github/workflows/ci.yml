@@ -48,6 +48,6 @@ jobs:
     with:
       name: ${{ matrix.suite }}
       command: testing/long-suite ${{ matrix.suite }}
-      packages: build-essential etcd-server redis-server
+      packages: build-essential etcd-server faketime redis-server
       java: ${{ matrix.suite == 'callers' && '25' || '17' }}
       minutes: 330

@@ -113,4 +113,23 @@ class KubernetesManifestsTest {
             default -> throw new IllegalArgumentException("no model for " + kind);
         }
     }
+
+    /** The settings of the manifests are those that the policy {@code restricted} asks for. */
+    @Test
+    void shouldBeAsRestrictedAsTheManifestsWhenTheManualRunsAPod() throws IOException {
+        final String manual = Files.readString(Project.file("docs/kubernetes.md"));
+        final Object pod = Json.object(manual.replaceFirst("(?s).*?--overrides='(.*?)'.*", "$1"));
+        final Object job = Json.at(
+                Json.object(new Gson().toJson(KubernetesManifests.read("members.yaml", "Job"))), "spec/template");
+
+        assertEquals(2, manual.split("kubectl run ", -1).length);
+        assertTrue(manual.contains("kubectl run " + Json.at(pod, "spec/containers/0/name") + " ")
+                && manual.contains("--override-type=strategic"));
+        for (final String path : List.of(
+                "spec/securityContext",
+                "spec/containers/0/securityContext/allowPrivilegeEscalation",
+                "spec/containers/0/securityContext/capabilities")) {
+            assertEquals(Json.at(job, path), Json.at(pod, path), path);
+        }
+    }
 }

@@ -21,8 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +97,42 @@ class ReleasedDataIT {
             checkKeys(release, fixture, node.target());
             checkAtomicKeys(release, fixture.resolve("atomic"), "quorate://" + node.target());
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void shouldExportWhatARestoreBringsAndChangeNoFileWhenABackupIsOfARelease(final Release release) throws Exception {
+        final Path backup = release.unpack(temp).resolve("backup");
+        final Map<Path, String> before = filesOf(backup);
+
+        final String exported =
+                Commands.expect(ExitCode.OK, "export --backup", backup).out();
+
+        assertEquals(before, filesOf(backup));
+        assertTrue(exported.contains("greeting"), exported);
+        try (NodeServer node = NodeServer.builder().warmup(Duration.ZERO).start()) {
+            final String target =
+                    " --target=quorate://" + node.name() + "?timeout=30s&dial-timeout=30s&read-quorum=1&write-quorum=1";
+            Commands.expect(
+                    ExitCode.OK, "cluster restore" + target + " --checkpoint", temp.resolve("checkpoint"), backup);
+            assertEquals(
+                    Commands.expect(ExitCode.OK, "export" + target)
+                            .out()
+                            .lines()
+                            .sorted()
+                            .toList(),
+                    exported.lines().sorted().toList());
+        }
+    }
+
+    private static Map<Path, String> filesOf(final Path folder) throws IOException {
+        final Map<Path, String> files = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (final Path file : all.filter(Files::isRegularFile).toList()) {
+                files.put(file, Files.getLastModifiedTime(file) + " " + Arrays.hashCode(Files.readAllBytes(file)));
+            }
+        }
+        return files;
     }
 
     @ParameterizedTest

@@ -60,6 +60,11 @@ final class AtomicClient {
         });
     }
 
+    /** The one that any client of its history has recorded last. */
+    AtomicOperation lastOperation() {
+        return history.get(history.size() - 1);
+    }
+
     /** Whether all its lanes and operations have ended. */
     boolean isDone() {
         return openCount == 0;

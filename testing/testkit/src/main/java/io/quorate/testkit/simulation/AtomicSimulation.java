@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one seed of atomic keys: real clients and nodes under every {@link FaultClass}. Then all faults heal.
@@ -59,7 +60,7 @@ public final class AtomicSimulation {
     private static final double LONGEST_HORIZON_MS = 2_000;
 
     /** Longer than a deleted key keeps its lineage. */
-    private static final long LEAP_NS = TimeUnit.SECONDS.toNanos(65);
+    static final long LEAP_NS = TimeUnit.SECONDS.toNanos(65);
 
     private static final long FINAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -88,6 +89,7 @@ public final class AtomicSimulation {
 
     private final boolean hasHorizon;
     private long purgedAmidFaults;
+    private Accidents.@Nullable Kind accident;
 
     private AtomicSimulation(final SimulationOptions options, final boolean hasHorizon) {
         this.hasHorizon = hasHorizon;
@@ -145,9 +147,11 @@ public final class AtomicSimulation {
         return reportOf(new AtomicSimulation(options, false));
     }
 
-    /** Runs a seed whose nodes purge dead keys within a second or two, while clients are paused and folders rolled back. */
+    /** Runs a seed whose nodes purge dead keys within a second or two, while clients are paused and folders rolled back. Three seeds in four end with one of the {@link Accidents}. */
     static PurgeReport runWithHorizon(final long seed) {
         final AtomicSimulation simulation = withHorizon(seed);
+        final int drawn = Math.floorMod(seed, Accidents.Kind.values().length + 1);
+        simulation.accident = drawn == 0 ? null : Accidents.Kind.values()[drawn - 1];
         return new PurgeReport(reportOf(simulation), simulation.purgedAmidFaults, simulation.purgedCount());
     }
 
@@ -189,7 +193,7 @@ public final class AtomicSimulation {
         simulation.cluster.nodes().forEach(node -> node.setAtomicHorizonMs(horizonMs));
         simulation.workload.inEachPause(() -> {
             if (!simulation.clients.stream().allMatch(AtomicClient::isDone)) {
-                simulation.advanceAllClocks(LEAP_NS);
+                simulation.cluster.moveAllClocks(LEAP_NS);
             }
         });
         return simulation;
@@ -199,11 +203,6 @@ public final class AtomicSimulation {
         return cluster.nodes().stream()
                 .mapToLong(node -> node.storage().purgedAtomicKeys())
                 .sum();
-    }
-
-    private void advanceAllClocks(final long byNs) {
-        cluster.nodes().forEach(node -> node.clock().jump(byNs));
-        cluster.clientClocks().forEach(clock -> clock.jump(byNs));
     }
 
     private static Report reportOf(final AtomicSimulation simulation) {
@@ -229,7 +228,7 @@ public final class AtomicSimulation {
         setRight.run();
         purgedAmidFaults = purgedCount();
         if (hasHorizon) {
-            advanceAllClocks(LEAP_NS);
+            cluster.moveAllClocks(LEAP_NS);
         }
         final String unrest = cluster.heal();
         final AtomicChecker.Expiry expiry = hasHorizon ? AtomicChecker.Expiry.ANY_TIME : expiry();
@@ -237,7 +236,13 @@ public final class AtomicSimulation {
             rest();
             outliveFutureBallots();
             clients.get(0).putPlainly(workload.keys().get(0));
-            useEverything();
+            // A reset of the clock should meet the replicas as the faults have left them.
+            if (accident != Accidents.Kind.ALL_CLOCKS) {
+                useEverything();
+            }
+            if (accident != null) {
+                new Accidents(world, cluster, workload, history).play(accident);
+            }
         } else {
             violations.add(unrest);
         }
@@ -287,7 +292,7 @@ public final class AtomicSimulation {
     /** If a client's and a node's clock were both wrong, a promise from the future blocks its key until that time. */
     private void outliveFutureBallots() {
         if (options.faults().stream().anyMatch(FaultClass::setsClocksApart)) {
-            advanceAllClocks(2 * WRONG_BY_NS);
+            cluster.moveAllClocks(2 * WRONG_BY_NS);
         }
     }
 

@@ -13,6 +13,7 @@ import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -137,6 +138,11 @@ final class SimulatedCluster {
         return newDefaultClient(0, "default-client", reads, protocol);
     }
 
+    /** The same with default reads. Its name chooses its random numbers. */
+    ClientProcess newDefaultClient(final String name) {
+        return newDefaultClient(0, name, EngineConfig.Reads.DEFAULT, Protocol.QUORATE);
+    }
+
     /** Creates one client with the defaults on each machine, on a network without faults that has this jitter. */
     List<ClientProcess> newCrowd(final long jitterNs) {
         faults.heal(jitterNs);
@@ -181,6 +187,19 @@ final class SimulatedCluster {
 
     List<SimulatedClock> clientClocks() {
         return clientClocks;
+    }
+
+    /** In the order of the ring's nodes. */
+    List<SimulatedNode> members() {
+        return nodes.stream()
+                .filter(node -> ring.isMember(node.name()))
+                .sorted(Comparator.comparing(SimulatedNode::name))
+                .toList();
+    }
+
+    void moveAllClocks(final long byNs) {
+        nodes.forEach(node -> node.clock().jump(byNs));
+        clientClocks.forEach(clock -> clock.jump(byNs));
     }
 
     SimulatedNetwork network() {
@@ -241,7 +260,7 @@ final class SimulatedCluster {
      * How many stores may be lost at a time. Enough replicas must remain as sources for a rebuild, and fewer than W may
      * be lost.
      */
-    private int maxLostStores() {
+    int maxLostStores() {
         final int replicas = Math.min(options.replicationFactor(), ring.fewestMembers());
         final int sources = Math.min(Math.max(options.readQuorum(), (replicas + 1) / 2), replicas - 1);
         return replicas == 1 ? 0 : Math.min(options.writeQuorum() - 1, replicas - sources);
@@ -255,7 +274,7 @@ final class SimulatedCluster {
         return Collections.unmodifiableMap(counts);
     }
 
-    private boolean doAllMembersVote() {
+    boolean doAllMembersVote() {
         return nodes.stream().allMatch(node -> node.votes() || !ring.isMember(node.name()));
     }
 
@@ -265,7 +284,7 @@ final class SimulatedCluster {
         }
     }
 
-    private boolean await(final long timeoutNs, final BooleanSupplier reached) {
+    boolean await(final long timeoutNs, final BooleanSupplier reached) {
         final long latestNs = world.nowNs() + timeoutNs;
         while (!reached.getAsBoolean()) {
             if (!world.step(latestNs)) {

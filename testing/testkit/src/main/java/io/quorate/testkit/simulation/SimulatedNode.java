@@ -108,6 +108,7 @@ final class SimulatedNode {
 
     private StorageEngine engine;
     private StorageNode node;
+    private @Nullable StoreSync sync;
     /** The process that currently answers at this address instead of the node, if any. */
     private @Nullable ForeignNode foreignNode;
 
@@ -186,13 +187,13 @@ final class SimulatedNode {
         final SyncOptions given = options == Options.RIGHT
                 ? syncOptions
                 : DEFAULT_OPTIONS.withUpkeep(syncOptions.reclaimAfterNs(), syncOptions.repairEveryNs());
-        new StoreSync(
-                        opened,
-                        peers,
-                        given,
-                        bug == PlantedBug.STARTS_NOT_COUNTED ? sameAtEachStart() : env,
-                        followsRing() && !bug.ignoresPlacement() ? history.connect() : null)
-                .start();
+        sync = new StoreSync(
+                opened,
+                peers,
+                given,
+                bug == PlantedBug.STARTS_NOT_COUNTED ? sameAtEachStart() : env,
+                followsRing() && !bug.ignoresPlacement() ? history.connect() : null);
+        sync.start();
         return opened;
     }
 
@@ -205,6 +206,11 @@ final class SimulatedNode {
     void setAtomicHorizonMs(final long horizonMs) {
         atomicHorizonMs = horizonMs;
         node.setAtomicHorizonMs(horizonMs);
+    }
+
+    /** As a server does every few seconds. */
+    void compareClocks() {
+        Objects.requireNonNull(sync).compareClocks();
     }
 
     boolean hasAtomicHorizon() {
@@ -240,14 +246,19 @@ final class SimulatedNode {
     /** For a planted bug: returns all entries in the call's range. */
     List<PeerEntry> entries(final PeerCall call) {
         final List<PeerEntry> entries = new ArrayList<>();
-        node.scan(call.start(), call.end(), SCAN_LIMIT, true, (key, entry) -> {
+        page(call.start(), call.end(), SCAN_LIMIT, entries);
+        return entries;
+    }
+
+    /** Adds a page of its records, and returns the start of the next one, or null. */
+    byte @Nullable [] page(final byte[] start, final byte[] end, final int limitCount, final List<PeerEntry> entries) {
+        return node.scan(start, end, limitCount, true, (key, entry) -> {
             final byte[] value = new byte[entry.valueLength()];
             entry.bytes().get(entry.valueOffset(), value);
             entries.add(new PeerEntry(
                     key.clone(), entry.result() == ReplicaReply.TOMBSTONE, entry.timestamp(), entry.writerId(), value));
             return true;
         });
-        return entries;
     }
 
     /** The roster number that requests must carry. */
@@ -299,6 +310,10 @@ final class SimulatedNode {
 
     SimulatedEnv env() {
         return env;
+    }
+
+    StorageNode node() {
+        return node;
     }
 
     SimulatedStorage storage() {
@@ -615,7 +630,11 @@ final class SimulatedNode {
 
     /** Restarts the node with {@code --accept-loss}. */
     void acceptLoss() {
-        syncOptions = new SyncOptions(syncOptions.readQuorum(), syncOptions.bytesPerSecond(), ACCEPT_LOSS_AFTER_NS)
+        acceptLossAfter(ACCEPT_LOSS_AFTER_NS);
+    }
+
+    void acceptLossAfter(final long waitNs) {
+        syncOptions = new SyncOptions(syncOptions.readQuorum(), syncOptions.bytesPerSecond(), waitNs)
                 .withUpkeep(syncOptions.reclaimAfterNs(), syncOptions.repairEveryNs());
         restart(storage.folder(), Options.RIGHT, (long) SHORTEST_DOWN_NS);
     }

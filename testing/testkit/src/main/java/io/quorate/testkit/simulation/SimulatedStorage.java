@@ -156,6 +156,13 @@ final class SimulatedStorage {
         return backup;
     }
 
+    /** A volume snapshot of the folder in use, which keeps the store's identity. */
+    Folder snapshot() {
+        final Folder copy = new Folder(newDisk(), facts.copy(), incarnationHigh, incarnationLow);
+        copy.disk().copySynced(Objects.requireNonNull(disk));
+        return copy;
+    }
+
     private Folder newFolder(final SimulatedFacts first) {
         return new Folder(newDisk(), first, env.random() | 1, env.random());
     }

@@ -1,0 +1,59 @@
+package io.quorate.testkit.simulation;
+
+import static io.quorate.testkit.simulation.PlantedSource.in;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import io.quorate.testkit.simulation.PlantedSource.Edit;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks the checks of {@link Accidents}: each rule is broken in a copy of the real classes, and must be missed. */
+@Tag("slow")
+@ExtendWith(QuietLogs.class)
+final class AccidentBugTest {
+
+    private static final int MAX_SEEDS = 400;
+
+    @SuppressWarnings("ImmutableEnumChecker") // an edit is a record of constants
+    enum Bug {
+        OWN_CLOCK_TRUSTED(in("PeerClocks", "versionMs <= admittedMs ||", "true ||")),
+        FLOOR_NOT_LOWERED(in("ClusterHistory", "PurgeLimits.min(purgedUpTo, limit)", "purgedUpTo")),
+        OLD_FLOOR_STAYS_CONFIRMED(
+                in("ClusterHistory", "PurgeLimits.min(confirmedFloor, 1)", "PurgeLimits.min(confirmedFloor, limit)")),
+        FOLDER_FROM_BEFORE_JOINS(in("SyncMachine", "!hasOldRecords || timer.hasWaitedForLoss()", "true")),
+        NEWEST_VERSION_NOT_COPIED(in("ClockResetStep", "case COPY -> records;", "case COPY -> List.of();")),
+        SNAPSHOTS_NOT_NAMED(in("Advice", "answers.areComplete() && isOldCopy()", "false"));
+
+        private final Edit edit;
+
+        Bug(final Edit edit) {
+            this.edit = edit;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Bug.class)
+    void shouldCatchItWhenABugIsPlanted(final Bug bug, @TempDir final Path classes) throws Exception {
+        try (URLClassLoader planted = PlantedSource.load(List.of(bug.edit), classes)) {
+            final String found = PlantedSource.failureOf(planted, AccidentBugTest.class, "simulate");
+
+            assertNotNull(found, "nothing has caught " + bug);
+            System.out.println(bug + ": " + found.lines().findFirst().orElseThrow());
+        }
+    }
+
+    /** Runs on the planted classes. */
+    void simulate() {
+        for (long seed = 0; seed < MAX_SEEDS; seed++) {
+            assertEquals(
+                    List.of(), AtomicSimulation.runWithHorizon(seed).report().violations(), "seed " + seed);
+        }
+    }
+}
