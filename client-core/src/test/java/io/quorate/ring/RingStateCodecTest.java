@@ -26,7 +26,6 @@ class RingStateCodecTest {
             + "01" + "00000002" + "0003" + "613a31" + "000a" + "31302e302e302e313a37" + "0001" + "7a"
             + "00" + "00000001" + "0003" + "623a31" + "0003" + "623a31" + "0000";
     private static final int FORMAT_AT = 0;
-    private static final int FLAGS_AT = 1;
     private static final int EPOCH_AT = 2;
     private static final int SELF_LENGTH_AT = 18;
     private static final int COUNT_AT = 31;

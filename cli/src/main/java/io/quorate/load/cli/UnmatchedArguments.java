@@ -23,6 +23,9 @@ final class UnmatchedArguments {
         final String name = command.getCommandSpec().qualifiedName();
         if (argument.startsWith("-")) {
             final String option = argument.replaceFirst("=.*", "");
+            if (option.equals("--ttl") && name.equals("quorate put")) {
+                return "plain keys never expire: use 'quorate atomic set --ttl'";
+            }
             final List<String> near = option.startsWith("--") ? NearNames.to(option, options(command)) : List.of();
             return "there is no option " + option + " of " + name
                     + (near.isEmpty()

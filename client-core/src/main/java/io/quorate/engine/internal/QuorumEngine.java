@@ -141,9 +141,7 @@ public final class QuorumEngine implements Engine {
 
         // What is in progress, and who watches it.
         final EngineConfig.Limits limits = config.limits();
-
         final RepairQueue repairQueue = new RepairQueue(env, limits.maxPendingRepairs(), limits.repairsPerSecond());
-
         this.gate = newGate(config, env);
         this.window = new SendWindow(() -> windowCapacity(limits.maxInFlight()));
         this.slots = new SlotPool<>(
@@ -185,21 +183,8 @@ public final class QuorumEngine implements Engine {
                 shards,
                 listener);
 
-        final HandOver handOver = new HandOver(protocol, slots, setup, reads);
-        final SlotPool<ChunkSlot> chunkSlots = new SlotPool<>(slots, ChunkStart.MAX_SLOTS);
-        chunkSlots.makeSlotsWith(index -> new ChunkSlot(
-                index,
-                chunkSlots.ownCount(),
-                window,
-                gate,
-                shards,
-                setup,
-                handOver,
-                reads,
-                accounting,
-                env,
-                metrics,
-                listener));
+        final SlotPool<ChunkSlot> chunkSlots =
+                newChunkSlots(new HandOver(protocol, slots, setup, reads), setup, reads, accounting);
         this.chunks = new ChunkStart(
                 replication, gate, env, running, topology, admission, chunkSlots, reads, stamps, accounting);
         final PhaseStart phases = new PhaseStart(env, topology, admission, slots, shards, setup, window);
@@ -217,7 +202,6 @@ public final class QuorumEngine implements Engine {
                 listener);
 
         // Nodes and their ring.
-
         this.rings = new RingManager(
                 config,
                 replication,
@@ -247,6 +231,28 @@ public final class QuorumEngine implements Engine {
                 env,
                 metrics,
                 listener));
+    }
+
+    private SlotPool<ChunkSlot> newChunkSlots(
+            final HandOver handOver,
+            final OperationSetup setup,
+            final ReadPlanner reads,
+            final OperationAccounting accounting) {
+        final SlotPool<ChunkSlot> chunkSlots = new SlotPool<>(slots, ChunkStart.MAX_SLOTS);
+        chunkSlots.makeSlotsWith(index -> new ChunkSlot(
+                index,
+                chunkSlots.ownCount(),
+                window,
+                gate,
+                shards,
+                setup,
+                handOver,
+                reads,
+                accounting,
+                env,
+                metrics,
+                listener));
+        return chunkSlots;
     }
 
     private AdmissionGate newGate(final EngineConfig config, final Env clock) {

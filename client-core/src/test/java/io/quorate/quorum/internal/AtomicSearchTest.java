@@ -240,7 +240,7 @@ final class AtomicSearchTest {
         final long found = number - (client == 0 ? 0 : 10);
         final boolean isSet = client == 0 && told.get(0).size() == 1;
         final boolean isOld = number != Told.NOTHING && !isSet && found < Math.min(least, 100);
-        final boolean hasAppliedTwice = number % 100 > 10 * (told.get(1).size() + (client == 0 ? 1 : 0));
+        final boolean hasAppliedTwice = number % 100 > 10L * (told.get(1).size() + (client == 0 ? 1 : 0));
         if (isOld || hasAppliedTwice) {
             throw new IllegalStateException(
                     "client " + client + " was called after " + least + "; all were told " + told);

@@ -182,13 +182,19 @@ final class Listing implements NodeScan.Visitor {
 
     /** After a run that has found nothing: a remark to append, or an empty text. */
     String hint() {
+        final String onKind = hintOnKind();
+        return onKind.isEmpty() ? Hints.onPrefix(new String(prefix, StandardCharsets.UTF_8)) : onKind;
+    }
+
+    /** Empty unless keys of the other kind have the prefix. */
+    String hintOnKind() {
         final Item.Kind other = kinds.iterator().next().other();
         if (ofOtherKind.stream().anyMatch(key -> Hints.exists(client, other, key))) {
             return other == Item.Kind.ATOMIC
                     ? "; but there are such atomic keys: add --atomic"
                     : "; but there are such plain keys: leave out --atomic";
         }
-        return Hints.onPrefix(new String(prefix, StandardCharsets.UTF_8));
+        return "";
     }
 
     private void get(final Item.Kind kind, final byte[] key) {

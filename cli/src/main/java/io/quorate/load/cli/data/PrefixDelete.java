@@ -91,7 +91,8 @@ public final class PrefixDelete {
         final String next = isConfirmed || count == 0 ? "" : ". Add --yes to do it";
         spec.commandLine()
                 .getOut()
-                .println(result() + (count + changedCount + leaseCount == 0 ? listing.hint() : next));
+                .println(result()
+                        + (count + changedCount + leaseCount == 0 ? listing.hint() : listing.hintOnKind() + next));
     }
 
     private void take(final QuorateClient client, final Item item) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
             "  quorate atomic set --target quorate://127.0.0.1:7001 --ttl 60s code/ada 4711",
             "",
             "Without --ttl, the value never expires. If others change the key meanwhile, it may apply several times.",
-            AtomicOperations.HELP_ON_DOUBT
+            "Exit code 1 with INDETERMINATE in the message means that it may still take effect: repeat it on this machine until it succeeds."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class AtomicSetCommand extends ValueCommand {

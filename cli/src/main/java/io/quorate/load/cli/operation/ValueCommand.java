@@ -36,9 +36,12 @@ abstract class ValueCommand extends OperationCommand {
         if (texts.size() != expected) {
             throw new UsageError(
                     spec,
-                    "put takes " + (keyOptions.isHex() ? "--key-hex" : "KEY") + " and "
+                    spec.name() + " takes " + (keyOptions.isHex() ? "--key-hex" : "KEY") + " and "
                             + (valueFile == null ? "VALUE" : "--value-file") + ": expected "
-                            + Numbers.counted(expected, "argument") + " besides the options, got " + texts.size());
+                            + Numbers.counted(expected, "argument") + " besides the options, got " + texts.size()
+                            + (texts.stream().skip(expected).anyMatch(text -> text.matches("(?i)[EP]X"))
+                                    ? "; for an expiry, use 'quorate atomic set --ttl 60s'"
+                                    : ""));
         }
         final byte[] keyBytes = key(keyOptions.isHex() ? null : texts.get(0));
         final byte[] valueBytes = client.reach()

@@ -54,6 +54,9 @@ final class HabitsTest {
             delete --prefix= --yes        | 2 | --prefix is empty
             delete --prefix=u user:1      | 2 | remove one
             delete --atomic user:1        | 2 | quorate atomic delete
+            put --ttl=1s k v              | 2 | quorate atomic set --ttl
+            atomic set k v EX 60          | 2 | quorate atomic set --ttl
+            delete --prefix=s             | 0 | would delete 1 plain key; but there are such atomic keys
             export --accept-loss          | 2 | only for --backup
             """)
     void shouldSayWhatIsMeantWhenACommandFindsNothing(final String line, final int exitCode, final String says) {

@@ -198,7 +198,7 @@ final class BatchAsSinglesTest {
                 final int[] failure = FAILURES[random.nextInt(FAILURES.length)];
                 scripted.replicas.get(replica).fail(sent, failure[0], failure[1], "failure " + failure[0]);
             } else {
-                final long store = isOdd() && isOdd() ? 99 : replica + 1;
+                final long store = random.nextDouble() < oddShare * oddShare ? 99 : replica + 1;
                 scripted.replicas
                         .get(replica)
                         .reply(

@@ -114,14 +114,13 @@ final class ValueChain {
             byVersion.put(seen.version(), link);
             final Link same = byValue.put(seen.value(), link);
             final List<Link> ofSet = ofSets.get(seen.value());
+            // An unseen set may have restarted the count. The versions still show an increment on a replaced value.
+            final boolean mayRepeat = isCounter && !ofSets.isEmpty();
             if (ofSet != null) {
                 ofSet.add(link);
-            } else if (isCounter && !ofSets.isEmpty()) {
-                // An unseen set may have restarted the count. The versions still show an increment on a replaced value.
-                continue;
-            } else if (same != null) {
+            } else if (same != null && !mayRepeat) {
                 violations.add("one write has two versions: " + same.seen + " and " + seen);
-            } else if (isCounter && AtomicChecker.numberOf(seen) < AtomicChecker.numberOf(last.seen)) {
+            } else if (isCounter && !mayRepeat && AtomicChecker.numberOf(seen) < AtomicChecker.numberOf(last.seen)) {
                 violations.add("the counter has gone back from " + last.seen + " to " + seen);
             }
         }
