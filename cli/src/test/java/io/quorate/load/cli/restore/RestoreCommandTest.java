@@ -364,7 +364,7 @@ class RestoreCommandTest {
         final Cli.Result again = restore(backup);
 
         assertSays(again, isWiped ? "begins at the start" : "resumes after the ");
-        assertSays(again, " keys into 4 nodes, after the ");
+        assertSays(again, " keys into 4 nodes" + (isWiped ? "" : ", after the "));
         cluster.assertHolds(RECORDS);
     }
 

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param problem why most members refuse this client's writes, or null
  * @param warnings about other clocks that are off
  */
-record ClockHealth(@Nullable String problem, List<String> warnings) {
+public record ClockHealth(@Nullable String problem, List<String> warnings) {
+
+    /** Begins a problem that says nothing of the cluster. It is reported only if there is no other. */
+    public static final String OWN_CLOCK = "this machine's clock is ";
 
     private static final long LIMIT_MS = HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
 
@@ -49,7 +52,7 @@ record ClockHealth(@Nullable String problem, List<String> warnings) {
     }
 
     private static String ofOwnClock(final long offsetMs, final String effect) {
-        return "this machine's clock is " + distance(offsetMs) + " most members', and the limit is "
+        return OWN_CLOCK + distance(offsetMs) + " most members', and the limit is "
                 + TimeUnit.MILLISECONDS.toSeconds(LIMIT_MS) + " s, so " + effect + ": correct the wrong clock";
     }
 

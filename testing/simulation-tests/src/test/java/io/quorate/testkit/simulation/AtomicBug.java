@@ -208,8 +208,7 @@ enum AtomicBug {
     OPEN_ROUND_IGNORED(
             "shouldKeepTheTombstoneWhenANewRoundHasReadTheOldValue", in("AtomicPurge", "&& !mayHaveRound", "")),
     OLD_VOTER_GOES_ON(
-            "shouldDiscardTheValueWhenAVoterHearsThatItHasMissedAPurge",
-            in("StoreHistory", "onMissedPurge.run();", "")),
+            "shouldDiscardTheValueWhenAVoterHearsThatItHasMissedAPurge", in("StoreHistory", "onNews.run();", "")),
     FLOOR_NOT_STORED(
             "shouldRefuseAValueWhenItsClientWasPausedBeyondTheHorizon",
             in("StoreHistory", "Long.toString(next.purgedUpTo())", "\"0\"")),

@@ -53,7 +53,8 @@ final class SetBugTest {
                 in("Changes", "as(Change.Kind.REPEATABLE,", "as(Change.Kind.BLIND,")),
         ONE_CLOCK_IS_ENOUGH(
                 "shouldPlantNoStateWhenItSharesAWrongClockWithANode",
-                in("PhaseStart", "near > clocksMs.length / 2", "true")),
+                in("PhaseStart", "near > clocksMs.length / 2", "true"),
+                in("PeerClocks", "versionMs <= admittedMs ||", "true ||")),
         TTL_BY_THE_OWN_CLOCK(
                 "shouldStartTheTtlByTheNodesWhenItsClockIsBehind",
                 in("ShortSet", "clocks.latestMs(clocks.askedNs(), out.wallMs())", "out.wallMs()")),

@@ -64,7 +64,7 @@ final class WrongTimeIT {
         assertEquals(3_600, nodes.node(0).metric("quorate_node_clock_offset_seconds"), 30);
         assertSays(1, "correct the wrong clock", runAt("+60m", "atomic put key early"));
         assertSays(1, "correct the wrong clock", runAt("+60m", "put key early"));
-        assertSays(1, "this machine's clock is \\d+ s ahead", runAt("+5m", "ring --wait-healthy=1s"));
+        assertSays(0, "problem  this machine's clock is \\d+ s ahead", runAt("+5m", "ring --wait-healthy=1m"));
 
         restart(0, at("-60s"));
         assertSays(1, "-\\d+\\.\\d+ s  refuses writes", run("ring --wait-healthy=2s"));
@@ -148,6 +148,7 @@ final class WrongTimeIT {
         }
 
         assertSays(0, "", run("ring --wait-healthy=2m"));
+
         assertSays(0, "value", run("get plain"));
         assertSays(0, "42", run("atomic increment counter"));
     }

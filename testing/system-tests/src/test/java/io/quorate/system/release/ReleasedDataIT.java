@@ -109,7 +109,7 @@ class ReleasedDataIT {
                 Commands.expect(ExitCode.OK, "export --backup", backup).out();
 
         assertEquals(before, filesOf(backup));
-        assertTrue(exported.contains("greeting"), exported);
+        assertTrue(exported.contains("load-0000000003"), exported);
         try (NodeServer node = NodeServer.builder().warmup(Duration.ZERO).start()) {
             final String target =
                     " --target=quorate://" + node.name() + "?timeout=30s&dial-timeout=30s&read-quorum=1&write-quorum=1";

@@ -1,6 +1,7 @@
 package io.quorate.testkit.simulation;
 
 import io.quorate.node.NodeConfig;
+import io.quorate.node.RepairScope;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.AtomicOperation;
 import io.quorate.version.HybridLogicalClock;
@@ -136,6 +137,7 @@ final class Accidents {
             members.get(i).restart(copies.get(i), SimulatedNode.Options.RIGHT, random.between(1, SECOND_NS));
         }
         awaitVotesOnSnapshots();
+        repair();
         cluster.moveAllClocks(AtomicSimulation.LEAP_NS);
         final AtomicClient client = newClient(after);
         for (final AtomicOperation get : getAll(client)) {
@@ -169,6 +171,17 @@ final class Accidents {
                     "a node does not name the snapshots: " + problems);
             members.forEach(member -> member.acceptLossAfter(SECOND_NS));
             cluster.runUntil("the snapshots are merged", SimulatedCluster.STEP_TIMEOUT_NS, cluster::doAllMembersVote);
+        }
+    }
+
+    /** Until then, a write that only the latest snapshot has may turn up at any time. */
+    private void repair() {
+        for (final SimulatedNode member : members) {
+            final long ended = member.node().repair(RepairScope.DEFAULT).endedCount();
+            cluster.runUntil(
+                    "a repair has ended",
+                    SimulatedCluster.STEP_TIMEOUT_NS,
+                    () -> member.node().repair(null).endedCount() > ended);
         }
     }
 

@@ -60,6 +60,7 @@ final class BackupRules {
     private DoubtfulKeys doubtful;
 
     void check() {
+        memberLists.forEach(text -> MemberLists.parse(spec, text));
         if (writeQuorum != null && (writeQuorum < 1 || writeQuorum > RingConfig.MAX_REPLICATION_FACTOR)) {
             throw new UsageError(
                     spec, "--from-write-quorum=" + writeQuorum + " must be 1 to " + RingConfig.MAX_REPLICATION_FACTOR);

@@ -3,14 +3,15 @@ package io.quorate.load.cli.option;
 import io.quorate.engine.NodeStatus;
 import io.quorate.transport.grpc.NodeReport;
 import io.quorate.version.HybridLogicalClock;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Judges the members' clocks against the median of all, this machine's included. */
+/** Judges the members' clocks against the median of all. This machine's only breaks a tie. */
 public final class ClockCheck {
 
     private static final long LIMIT_MS = HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
@@ -21,12 +22,13 @@ public final class ClockCheck {
     /** The reports are by member name, and may lack some. */
     public ClockCheck(final List<NodeStatus> nodes, final Map<String, NodeReport> reports) {
         this.reports = reports;
-        final long[] offsetsMs = LongStream.concat(
-                        LongStream.of(0), nodes.stream().flatMapToLong(node -> node.clockOffsetMs().stream()))
-                .sorted()
-                .toArray();
-        // The later of two, since the earlier refuses the writes of the other.
-        this.medianMs = offsetsMs[offsetsMs.length / 2];
+        final List<Long> offsetsMs = new ArrayList<>();
+        nodes.forEach(node -> node.clockOffsetMs().ifPresent(offsetsMs::add));
+        if (offsetsMs.size() % 2 == 0) {
+            offsetsMs.add(0L);
+        }
+        Collections.sort(offsetsMs);
+        this.medianMs = offsetsMs.get(offsetsMs.size() / 2);
     }
 
     /** {@return why a clock makes the member refuse writes, or null} */

@@ -2,6 +2,8 @@ package io.quorate.load.cli.option;
 
 import io.quorate.QuorateClient;
 import io.quorate.engine.NodeStatus;
+import io.quorate.engine.RingHealth;
+import io.quorate.engine.internal.ring.ClockHealth;
 import io.quorate.ring.NodeDescriptor;
 import java.time.Duration;
 import java.util.Collection;
@@ -63,9 +65,10 @@ public final class NodeStatuses {
         return text.toString();
     }
 
-    /** {@return whether all members of a known ring can be used, and vote} */
+    /** {@return whether all members of a known ring can be used, and vote, whatever this machine's clock says} */
     public static boolean areHealthy(final QuorateClient client) {
-        return client.ringHealth().healthy()
+        final RingHealth ring = client.ringHealth();
+        return (ring.healthy() || String.valueOf(ring.problem()).startsWith(ClockHealth.OWN_CLOCK))
                 && client.nodes().stream()
                         .allMatch(node -> node.connected() && node.lastProblem() == null && node.noVote() == null);
     }
