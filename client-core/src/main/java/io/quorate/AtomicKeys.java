@@ -181,7 +181,8 @@ public final class AtomicKeys {
      * @return the value's version
      */
     public Version set(final String key, final String value) {
-        return await("set", () -> calls.set(calls.key(key), calls.value(value)));
+        blocking.check("set");
+        return blocking.await(calls.set(calls.key(key), calls.value(value)), calls.timeoutNs(), "set");
     }
 
     /**
@@ -193,7 +194,8 @@ public final class AtomicKeys {
      * @return the value's version
      */
     public Version set(final String key, final String value, final Duration ttl) {
-        return await("set", () -> calls.withTtl(ttl).set(calls.key(key), calls.value(value)));
+        blocking.check("set");
+        return blocking.await(calls.withTtl(ttl).set(calls.key(key), calls.value(value)), calls.timeoutNs(), "set");
     }
 
     /**
@@ -204,7 +206,8 @@ public final class AtomicKeys {
      * @return the value's version
      */
     public Version set(final byte[] key, final byte[] value) {
-        return await("set", () -> calls.set(key.clone(), value.clone()));
+        blocking.check("set");
+        return blocking.await(calls.set(key.clone(), value.clone()), calls.timeoutNs(), "set");
     }
 
     /**
@@ -216,7 +219,8 @@ public final class AtomicKeys {
      * @return the value's version
      */
     public Version set(final byte[] key, final byte[] value, final Duration ttl) {
-        return await("set", () -> calls.withTtl(ttl).set(key.clone(), value.clone()));
+        blocking.check("set");
+        return blocking.await(calls.withTtl(ttl).set(key.clone(), value.clone()), calls.timeoutNs(), "set");
     }
 
     /**

@@ -16,6 +16,9 @@ import io.quorate.version.Versions;
  */
 final class Pairs {
 
+    /** For a set without a prepare, on which nothing is built. */
+    private static final long[] NO_CLOCKS = {};
+
     private final Column promises = new Column();
     private final Column states = new Column();
     private final long[] clocksMs = new long[OperationLimits.MAX_REPLICAS];
@@ -202,7 +205,7 @@ final class Pairs {
                         && states.compare(states.highest(answeredMask), promise.timestamp(), promise.writerId()) < 0,
                 isGranted ? 0 : highestTimestamp(answeredMask & ~ahead()),
                 purgedUpTo,
-                clocks(nowNs));
+                hasFallback ? new Clocks(NO_CLOCKS, askedNs, nowNs) : clocks(nowNs));
     }
 
     private Clocks clocks(final long nowNs) {

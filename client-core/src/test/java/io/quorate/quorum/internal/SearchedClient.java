@@ -4,7 +4,6 @@ import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Ballots;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
-import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.quorum.internal.atomic.KeyMachine;
 import io.quorate.quorum.internal.atomic.Phase;
@@ -191,8 +190,8 @@ final class SearchedClient {
         }
 
         @Override
-        public Clocks clocksForShortSet(final Version ballot) {
-            return new Clocks(new long[0], nowNs, nowNs);
+        public long startMsOfShortSet(final Version ballot) {
+            return 0;
         }
 
         @Override

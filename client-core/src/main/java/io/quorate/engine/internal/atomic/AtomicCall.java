@@ -11,7 +11,7 @@ import io.quorate.quorum.internal.atomic.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /** An operation on an atomic key, from its start to its caller's answer. */
-public final class AtomicCall extends Proposal {
+public final class AtomicCall extends Proposal implements Runnable {
 
     /** Takes the end of an operation, once, on a thread that the client needs. Must not block. */
     public interface Handler {
@@ -41,6 +41,7 @@ public final class AtomicCall extends Proposal {
     final long bytes;
     final long beginNs;
     final Handler handler;
+    private final KeyDrivers drivers;
 
     volatile @Nullable GuardedTrace trace;
 
@@ -58,13 +59,21 @@ public final class AtomicCall extends Proposal {
             final Change change,
             final long beginNs,
             final long timeoutNs,
-            final Handler handler) {
+            final Handler handler,
+            final KeyDrivers drivers) {
         super(change, beginNs, timeoutNs);
         this.kind = kind;
         this.key = key;
         this.bytes = bytes;
         this.beginNs = beginNs;
         this.handler = handler;
+        this.drivers = drivers;
+    }
+
+    /** Begins it. It is its own task in the {@link Mailbox}. */
+    @Override
+    public void run() {
+        drivers.begin(this);
     }
 
     long latestBeginNs() {

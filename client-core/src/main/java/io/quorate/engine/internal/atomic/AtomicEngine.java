@@ -135,7 +135,7 @@ public final class AtomicEngine {
         final OperationKind kind =
                 change.kind() == Change.Kind.GET ? OperationKind.ATOMIC_GET : OperationKind.ATOMIC_WRITE;
         final long bytes = (long) key.length + (value == null ? 0 : value.length);
-        final AtomicCall call = new AtomicCall(kind, key, bytes, change, env.nowNs(), timeoutNs, handler);
+        final AtomicCall call = new AtomicCall(kind, key, bytes, change, env.nowNs(), timeoutNs, handler, drivers);
         QuorateException error = refusal;
         if (error == null && handler.caller() == null && drivers.mailbox.isCongested()) {
             error = AtomicErrors.congested();
@@ -169,7 +169,7 @@ public final class AtomicEngine {
         } else if (listener.hearsReplies()) {
             drivers.mailbox.tell(call.origin, Mailbox.TaskKind.EVENT, () -> call.trace = listener.onStart(kind));
         }
-        drivers.mailbox.postAsCaller(call.origin, () -> drivers.begin(call));
+        drivers.mailbox.postAsCaller(call.origin, call);
         return call;
     }
 

@@ -5,7 +5,6 @@ import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.internal.atomic.Chain;
-import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.quorum.internal.atomic.KeyMachine;
 import io.quorate.quorum.internal.atomic.Phase;
@@ -49,8 +48,8 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     /** Whether this driver is queued in {@link KeyDrivers} to proceed. */
     boolean isDue;
 
-    /** Its name among the {@link WriteDrivers}; null for a get. */
-    WriteDrivers.@Nullable Key name;
+    /** Its name among the {@link WriteDrivers}, unless it is a get. */
+    final WriteDrivers.Key name = new WriteDrivers.Key();
 
     /** Carries the result of a phase into the mailbox. */
     private final class OpenPhase implements PhaseStart.Listener, Runnable {
@@ -242,8 +241,8 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     }
 
     @Override
-    public @Nullable Clocks clocksForShortSet(final Version ballot) {
-        return drivers.phases.clocksForShortSet(key, ballot);
+    public long startMsOfShortSet(final Version ballot) {
+        return drivers.phases.startMsOfShortSet(key, ballot, drivers.clocksMs);
     }
 
     @Override

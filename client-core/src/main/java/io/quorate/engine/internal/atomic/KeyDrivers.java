@@ -10,6 +10,7 @@ import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.quorum.internal.atomic.Proposal;
 import io.quorate.quorum.internal.atomic.Proposer;
 import io.quorate.quorum.internal.atomic.Reader;
+import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaRequest;
 import java.util.ArrayDeque;
@@ -34,6 +35,9 @@ final class KeyDrivers {
     final ClientMetrics metrics;
     final LeaseWaiters waiters = new LeaseWaiters();
     final PresentKeys present = new PresentKeys();
+
+    /** Scratch space for the clocks of one key's replicas. */
+    final long[] clocksMs = new long[RingConfig.MAX_REPLICATION_FACTOR];
 
     /** Apart, because only writes wait for disks. */
     private final RoundTrip reads = new RoundTrip();

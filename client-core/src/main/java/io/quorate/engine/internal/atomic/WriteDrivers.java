@@ -20,8 +20,17 @@ final class WriteDrivers {
     private static final long MAX_KEPT_BYTES = 16 << 20;
 
     /** A user's key. Its hash has a secret, since keys that collide would make an open-addressing map slow. */
-    @SuppressWarnings("ArrayRecordComponent") // compared by content
-    record Key(byte[] bytes, int hash) {
+    static final class Key {
+
+        private byte[] bytes = {};
+        private int hash;
+
+        /** Only while it is in no map. */
+        void set(final byte[] newBytes, final int newHash) {
+            bytes = newBytes;
+            hash = newHash;
+        }
+
         @Override
         public boolean equals(final @Nullable Object other) {
             return other instanceof Key that && hash == that.hash && Arrays.equals(bytes, that.bytes);
@@ -35,6 +44,7 @@ final class WriteDrivers {
 
     private final LongSupplier random;
     private final DriverPool pool;
+    private final Key probe = new Key();
 
     /** Never iterated, so that nothing depends on the secret. */
     private final Object2ObjectHashMap<Key, KeyDriver> byKey = new Object2ObjectHashMap<>();
@@ -61,16 +71,16 @@ final class WriteDrivers {
                     .putLong(random.getAsLong())
                     .array());
         }
-        final Key name = new Key(key, (int) hash.hash(key, 0, key.length));
-        KeyDriver driver = byKey.get(name);
+        probe.set(key, (int) hash.hash(key, 0, key.length));
+        KeyDriver driver = byKey.get(probe);
         if (driver == null) {
             driver = pool.take(key);
-            driver.name = name;
+            driver.name.set(key, probe.hash);
             if (hasFailedPut) {
                 byKey.compact();
             }
             hasFailedPut = true;
-            byKey.put(name, driver);
+            byKey.put(driver.name, driver);
             hasFailedPut = false;
         } else if (kept.remove(driver)) {
             keptBytes -= bytesOf(driver);

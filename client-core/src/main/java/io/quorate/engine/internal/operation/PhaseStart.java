@@ -16,6 +16,7 @@ import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.PhaseMachine;
 import io.quorate.quorum.internal.atomic.Clocks;
+import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.quorum.internal.atomic.Phase;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.ring.NodeFeature;
@@ -26,7 +27,6 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the phases of atomic keys. Each runs in a slot, like a plain operation, and so has its retries, its checks of
@@ -121,28 +121,28 @@ public final class PhaseStart {
     }
 
     /**
-     * The replicas' recent clocks, if a set with this ballot may skip its prepare; otherwise null. Repair and changes of
+     * See {@link KeyEffects#startMsOfShortSet}. It overwrites {@code clocksMs}. Repair and changes of
      * members can bring its state to any node, so all must know the rule. A prepare would also keep a wrong clock from
      * planting a state at one replica.
      */
-    public @Nullable Clocks clocksForShortSet(final byte[] key, final Version ballot) {
+    public long startMsOfShortSet(final byte[] key, final Version ballot, final long[] clocksMs) {
         final Topology current = topology.get();
         if (current == null || !current.allHave(NodeFeature.SHORT_SETS)) {
-            return null;
+            return KeyEffects.NEEDS_PREPARE;
         }
         final RingSnapshot ring = current.ring();
         final int ringSlot = ring.slotOf(ring.hash(key, 0, key.length));
         final long nowNs = env.nowNs();
         final long nowMs = env.wallMs();
-        final long[] clocksMs = new long[ring.replicaCount()];
+
         int known = 0;
         int near = 0;
-        for (int replica = 0; replica < clocksMs.length; replica++) {
+        for (int replica = 0; replica < ring.replicaCount(); replica++) {
             final Node node = current.node(ring.replica(ringSlot, replica));
             final NodeSpace space = node.space();
             if (space != null && space.isNearlyFull()) {
                 // A prepare that is refused leaves nothing in doubt.
-                return null;
+                return KeyEffects.NEEDS_PREPARE;
             }
             final long clockMs = node.clock().latestMs(nowNs, nowMs);
             if (clockMs != NodeClock.UNKNOWN) {
@@ -150,7 +150,7 @@ public final class PhaseStart {
                 near += Math.abs(HybridLogicalClock.wallMsOf(ballot.timestamp()) - clockMs) <= MAX_SKEW_MS ? 1 : 0;
             }
         }
-        return near > clocksMs.length / 2 ? Clocks.ofFirst(known, clocksMs, nowNs, nowNs) : null;
+        return near > ring.replicaCount() / 2 ? Clocks.latestMs(known, clocksMs, nowMs) : KeyEffects.NEEDS_PREPARE;
     }
 
     /** Whether a further round may begin. In an outage it always may, or keys without a majority would block the others. */

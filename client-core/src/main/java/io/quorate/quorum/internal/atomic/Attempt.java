@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The next state of a key, computed from a {@link Base}, and what becomes of each operation if it is chosen.
  *
  * @param version its last step
- * @param state the state to accept
+ * @param state the state to accept; unknown for a {@link ShortSet}
  * @param proposals the operations that it answers, in their order
  * @param verdicts one for each of them
  * @param isListed whether it has changed the key, so that lineages list it

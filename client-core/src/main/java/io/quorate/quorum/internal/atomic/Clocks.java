@@ -17,6 +17,9 @@ public record Clocks(long[] replicaMs, long askedNs, long answeredNs) {
 
     private static final long MAX_DISAGREEMENT_MS = 250;
 
+    /** Both a reading and the time since were rounded down. */
+    private static final long ROUNDING_MS = 2;
+
     /**
      * Whether the client's wall clock and its monotonic one have advanced alike. Suspending the machine stops the second,
      * which makes every estimate of the replicas' time wrong.
@@ -48,15 +51,24 @@ public record Clocks(long[] replicaMs, long askedNs, long answeredNs) {
     /** An upper bound of the cluster's present time. A TTL counts from it, so that it is never cut short. */
     long latestMs(final long nowNs, final long ownMs) {
 
-        // Both a reading and the time since were rounded down.
-        return rankedNow((replicaMs.length + 1) / 2, nowNs - askedNs, ownMs) + 2;
+        return rankedNow((replicaMs.length + 1) / 2, nowNs - askedNs, ownMs) + ROUNDING_MS;
+    }
+
+    /** The same for the first readings of an array, which are of this instant. It sorts them. */
+    public static long latestMs(final int count, final long[] readingsMs, final long ownMs) {
+        Arrays.sort(readingsMs, 0, count);
+        return ranked((count + 1) / 2, count, readingsMs, ownMs) + ROUNDING_MS;
     }
 
     /** The clock with this rank among all, the client's included. */
     private long rankedNow(final int rank, final long sinceNs, final long ownMs) {
         final long sinceMs = TimeUnit.NANOSECONDS.toMillis(sinceNs);
-        final long atLeastMs = rank == 0 ? Long.MIN_VALUE : replicaMs[rank - 1] + sinceMs;
-        final long atMostMs = rank == replicaMs.length ? Long.MAX_VALUE : replicaMs[rank] + sinceMs;
+        return ranked(rank, replicaMs.length, replicaMs, ownMs - sinceMs) + sinceMs;
+    }
+
+    private static long ranked(final int rank, final int count, final long[] sortedMs, final long ownMs) {
+        final long atLeastMs = rank == 0 ? Long.MIN_VALUE : sortedMs[rank - 1];
+        final long atMostMs = rank == count ? Long.MAX_VALUE : sortedMs[rank];
         return Math.max(atLeastMs, Math.min(ownMs, atMostMs));
     }
 }

@@ -90,18 +90,32 @@ public final class Envelope {
     }
 
     public byte[] encode() {
-        final byte[] value = entry == null ? NO_VALUE : entry.value();
         final List<Version> attempts = lineage().attempts();
-        final byte[] out = new byte[attemptAt(attempts.size()) + value.length];
+        final byte[] out = withoutLineage(entry, expiresAtMs, attempts.size());
+        put(lineage().floor(), out, FLOOR_AT);
+        for (int i = 0; i < attempts.size(); i++) {
+            put(attempts.get(i), out, attemptAt(i));
+        }
+        return out;
+    }
+
+    /** The bytes of a state whose lineage lists only this entry. Its floor is so many steps below that. */
+    static byte[] encodeAlone(final Entry entry, final int steps) {
+        final byte[] out = withoutLineage(entry, entry.expiresAtMs(), 1);
+        LONG.set(out, FLOOR_AT, entry.version().timestamp());
+        LONG.set(out, FLOOR_AT + Long.BYTES, entry.version().writerId() - steps);
+        put(entry.version(), out, attemptAt(0));
+        return out;
+    }
+
+    private static byte[] withoutLineage(final @Nullable Entry entry, final long expiresAtMs, final int attemptCount) {
+        final byte[] value = entry == null ? NO_VALUE : entry.value();
+        final byte[] out = new byte[attemptAt(attemptCount) + value.length];
         out[0] = AtomicStates.FORMAT;
         LONG.set(out, EXPIRY_AT, expiresAtMs);
         out[HAS_VALUE_AT] = (byte) (entry == null ? 0 : 1);
         put(entry == null ? Version.NONE : entry.version(), out, VERSION_AT);
-        put(lineage().floor(), out, FLOOR_AT);
-        out[COUNT_AT] = (byte) attempts.size();
-        for (int i = 0; i < attempts.size(); i++) {
-            put(attempts.get(i), out, attemptAt(i));
-        }
+        out[COUNT_AT] = (byte) attemptCount;
         System.arraycopy(value, 0, out, out.length - value.length, value.length);
         return out;
     }

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** What a {@link KeyMachine} asks of its driver. No call re-enters the machine. */
 public interface KeyEffects {
 
+    long NEEDS_PREPARE = -1;
+
     /** Begins a phase. Its result follows by the deadline; that of an earlier phase never does. */
     void begin(Phase phase, long deadlineNs);
 
@@ -19,9 +21,8 @@ public interface KeyEffects {
     /** Makes a ballot from the present microsecond, so that it beats a write of the same millisecond without having seen it. */
     Version newPreciseBallot();
 
-    /** What the replicas' clocks say by their recent replies; null unless this ballot may be a {@link ShortSet}. */
-    @Nullable
-    Clocks clocksForShortSet(Version ballot);
+    /** When a TTL starts by the replicas' recent clocks, if a set with this ballot may skip its prepare; otherwise {@link #NEEDS_PREPARE}. */
+    long startMsOfShortSet(Version ballot);
 
     /**
      * Whether the client still makes ballots as the writer of this one. It becomes another writer whenever it leaves an

@@ -134,7 +134,7 @@ public final class Proposer implements KeyMachine {
             final List<Proposal> sets = new ArrayList<>(cleared.sets());
             sets.removeIf(set -> !waiting.contains(set));
             stage = Stage.Ready.CLEARED;
-            return begins(ShortSet.ordered(sets, cleared.read(), out), out);
+            return begins(ShortSet.ordered(sets, cleared.read(), out), true, out);
         }
         final boolean isAmidRound = stage == Stage.Ready.CLEARED
                 || !open.isEmpty()
@@ -142,10 +142,10 @@ public final class Proposer implements KeyMachine {
         return waiting.first().change.kind() == Change.Kind.BLIND
                 && !isAmidRound
                 && !contention.isContended(out)
-                && begins(ShortSet.immediate(nextRound(), out), out);
+                && begins(ShortSet.immediate(nextRound(), out), false, out);
     }
 
-    private boolean begins(final @Nullable Attempt set, final KeyEffects out) {
+    private boolean begins(final @Nullable Attempt set, final boolean isOrdered, final KeyEffects out) {
         if (set == null) {
             return false;
         }
@@ -153,7 +153,8 @@ public final class Proposer implements KeyMachine {
         base = null;
         claim = null;
         remember(set);
-        begin(ShortSet.phaseOf(set), new Stage.Setting(set, lastDeadlineNs(set.proposals())), out);
+        final Stage.Setting next = new Stage.Setting(set, lastDeadlineNs(set.proposals()), isOrdered);
+        begin(ShortSet.phaseOf(next), next, out);
         return true;
     }
 
@@ -522,7 +523,7 @@ public final class Proposer implements KeyMachine {
         }
         lastError = null;
         contention.onRivals(0, out);
-        stage = ShortSet.isOrdered(ended.attempt()) ? Stage.Ready.CLEARED : Stage.Ready.CHOOSING;
+        stage = ended.isOrdered() ? Stage.Ready.CLEARED : Stage.Ready.CHOOSING;
     }
 
     private boolean isLastReadAmongRivals(final Stage.Active ended, final KeyEffects out) {

@@ -43,24 +43,21 @@ final class ShortSet {
         if (!areAllBlind(sets)) {
             return null;
         }
-        final Version ballot = out.newPreciseBallot();
-        return attempt(sets, ballot, ballot, out);
+        return attempt(sets, out.newPreciseBallot(), out);
     }
 
     /** The same, for sets that were called before a read. */
     static @Nullable Attempt ordered(final List<Proposal> sets, final PhaseResult.Answered read, final KeyEffects out) {
         final Version ballot = out.newBallot(read.outbidTimestamp());
-        final Version lastStep = new Version(ballot.timestamp(), ballot.writerId() + sets.size());
-        return !sets.isEmpty() && ballot.compareTo(read.version()) > 0 ? attempt(sets, ballot, lastStep, out) : null;
+
+        return !sets.isEmpty() && ballot.compareTo(read.version()) > 0 ? attempt(sets, ballot, out) : null;
     }
 
-    private static @Nullable Attempt attempt(
-            final List<Proposal> sets, final Version ballot, final Version floor, final KeyEffects out) {
-        final Clocks clocks = out.clocksForShortSet(ballot);
-        if (clocks == null) {
+    private static @Nullable Attempt attempt(final List<Proposal> sets, final Version ballot, final KeyEffects out) {
+        final long latestMs = out.startMsOfShortSet(ballot);
+        if (latestMs == KeyEffects.NEEDS_PREPARE) {
             return null;
         }
-        final long latestMs = clocks.latestMs(clocks.askedNs(), out.wallMs());
         final Verdict[] verdicts = new Verdict[sets.size()];
         Version step = ballot;
         for (int i = 0; i < verdicts.length; i++) {
@@ -73,17 +70,14 @@ final class ShortSet {
         for (int i = 0; i < verdicts.length; i++) {
             sets.get(i).hasSkippedPrepare = true;
         }
+        // Nothing is built on its state, so only its phase needs that.
+        return new Attempt(step, Envelope.UNKNOWN, sets, verdicts, true);
+    }
+
+    static Phase phaseOf(final Stage.Setting set) {
+        final Verdict[] verdicts = set.attempt().verdicts();
         final Entry last = Objects.requireNonNull(verdicts[verdicts.length - 1].after());
-        return new Attempt(
-                step, new Envelope(last, new Lineage(List.of(step), floor), last.expiresAtMs()), sets, verdicts, true);
-    }
-
-    static boolean isOrdered(final Attempt attempt) {
-        return attempt.state().lineage().floor().equals(attempt.version());
-    }
-
-    static Phase phaseOf(final Attempt attempt) {
-        return new Phase(
-                ReplicaRequest.ACCEPT, attempt.version(), attempt.state().encode(), ReplicaRequest.FLAG_UNPREPARED);
+        final byte[] state = Envelope.encodeAlone(last, set.isOrdered() ? 0 : verdicts.length);
+        return new Phase(ReplicaRequest.ACCEPT, last.version(), state, ReplicaRequest.FLAG_UNPREPARED);
     }
 }

@@ -66,5 +66,5 @@ sealed interface Stage {
     record Releasing(Attempt attempt, long deadlineNs) implements Proposing {}
 
     /** A {@link ShortSet}. */
-    record Setting(Attempt attempt, long deadlineNs) implements Proposing {}
+    record Setting(Attempt attempt, long deadlineNs, boolean isOrdered) implements Proposing {}
 }

@@ -38,7 +38,7 @@ final class SetBugTest {
                         "if (kind != ReplicaRequest.READ_PAIR && !isOrderedSet(written))",
                         "if (isOrderedSet(written)) { answer.setHeld(ReplicaReply.STORED, 0, 0); } else if (kind != ReplicaRequest.READ_PAIR)")),
         LINEAGE_CLAIMS_TO_KNOW_THE_PAST(
-                SIMULATION, in("ShortSet", "List.of(step), floor)", "List.of(step), Version.NONE)")),
+                SIMULATION, in("Envelope", "FLOOR_AT, entry.version().timestamp()", "FLOOR_AT, 0L")),
         OLDER_MEMBER_IGNORED(
                 "shouldPrepareWhenOneMemberIsOlder",
                 in("PhaseStart", "|| !current.allHave(NodeFeature.SHORT_SETS)", "")),
@@ -53,11 +53,11 @@ final class SetBugTest {
                 in("Changes", "as(Change.Kind.REPEATABLE,", "as(Change.Kind.BLIND,")),
         ONE_CLOCK_IS_ENOUGH(
                 "shouldPlantNoStateWhenItSharesAWrongClockWithANode",
-                in("PhaseStart", "near > clocksMs.length / 2", "true"),
+                in("PhaseStart", "near > ring.replicaCount() / 2", "true"),
                 in("PeerClocks", "versionMs <= admittedMs ||", "true ||")),
         TTL_BY_THE_OWN_CLOCK(
                 "shouldStartTheTtlByTheNodesWhenItsClockIsBehind",
-                in("ShortSet", "clocks.latestMs(clocks.askedNs(), out.wallMs())", "out.wallMs()")),
+                in("ShortSet", "step, latestMs,", "step, out.wallMs(),")),
         SUSPENSION_NOT_NOTICED(
                 "shouldGiveTheWholeTtlWhenItsMachineWasSuspended",
                 in("NodeClock", "&& Clocks.haveKeptPace(nowMs - ownMs, nowNs - heardNs)", "")),

@@ -88,7 +88,7 @@ final class SetStepsTest implements KeyEffects {
                         false,
                         held.timestamp(),
                         0,
-                        clocksForShortSet(held)),
+                        new Clocks(new long[0], nowNs, nowNs)),
                 this);
         proposer.proceed(this);
     }
@@ -121,8 +121,8 @@ final class SetStepsTest implements KeyEffects {
     }
 
     @Override
-    public Clocks clocksForShortSet(final Version ballot) {
-        return new Clocks(new long[0], nowNs, nowNs);
+    public long startMsOfShortSet(final Version ballot) {
+        return 0;
     }
 
     @Override
