@@ -85,7 +85,6 @@ final class Accidents {
         stopClients();
         final SimulatedNode copied = anyMember();
         final SimulatedStorage.Folder old = copied.storage().snapshot();
-        final boolean wasEmpty = copied.node().entryCount() == 0;
         final long firstMs = before.stream()
                 .flatMap(operation -> Stream.ofNullable(operation.after()))
                 .mapToLong(seen -> HybridLogicalClock.wallMsOf(seen.version().timestamp()))
@@ -99,6 +98,9 @@ final class Accidents {
         reset.run();
         if (cluster.maxLostStores() > 0 && random.below(2) == 0) {
             copied.restart(old, SimulatedNode.Options.RIGHT, 1);
+            pass(2);
+            // A snapshot lacks what was not synced, so only the started node can tell.
+            final boolean wasEmpty = copied.node().entryCount() == 0;
             pass(WHILE_NS);
             require(
                     wasEmpty || String.valueOf(copied.problem()).contains("reset-clock"),
