@@ -44,13 +44,21 @@ import org.jspecify.annotations.Nullable;
  * @param ttl the TTL of writes
  * @param whenFull what they do without capacity
  * @param leaseText what their leases publish, or null
+ * @param purpose decides how soon a replica refuses their values
  */
 record AtomicCalls(
         Calls calls,
         CallOptions options,
         Ttl ttl,
         WhenFull whenFull,
-        @Nullable String leaseText) {
+        @Nullable String leaseText,
+        Purpose purpose) {
+
+    /** What their values are. */
+    enum Purpose {
+        DATA,
+        CACHE
+    }
     /** What an operation does if the client has no capacity for it. */
     enum WhenFull {
         FAIL,
@@ -64,11 +72,11 @@ record AtomicCalls(
     private static final int REPLACEMENT = 0xFFFD;
 
     AtomicCalls withTtl(final Duration time) {
-        return new AtomicCalls(calls, options, Ttl.of(checkedMs(time)), whenFull, leaseText);
+        return new AtomicCalls(calls, options, Ttl.of(checkedMs(time)), whenFull, leaseText, purpose);
     }
 
     AtomicCalls withInitialTtl(final Duration time) {
-        return new AtomicCalls(calls, options, new Ttl(checkedMs(time), true), whenFull, leaseText);
+        return new AtomicCalls(calls, options, new Ttl(checkedMs(time), true), whenFull, leaseText, purpose);
     }
 
     AtomicCalls withExpiry(final Instant time) {
@@ -77,7 +85,8 @@ record AtomicCalls(
                     + " must be in the years 1970 to 2999: leave it out for a value that never expires");
         }
         final long atMs = roundedUpMs(Duration.between(Instant.EPOCH, time));
-        return new AtomicCalls(calls, options, new Ttl(SHORTEST_TTL.toMillis(), false, atMs), whenFull, leaseText);
+        return new AtomicCalls(
+                calls, options, new Ttl(SHORTEST_TTL.toMillis(), false, atMs), whenFull, leaseText, purpose);
     }
 
     private static long checkedMs(final Duration ttl) {
@@ -93,18 +102,27 @@ record AtomicCalls(
     }
 
     AtomicCalls with(final CallOptions newOptions) {
-        return new AtomicCalls(calls, Objects.requireNonNull(newOptions, "options"), ttl, whenFull, leaseText);
+        return new AtomicCalls(calls, Objects.requireNonNull(newOptions, "options"), ttl, whenFull, leaseText, purpose);
     }
 
     AtomicCalls withLeaseText(final String text) {
         return new AtomicCalls(
-                calls, options, ttl, whenFull, LeaseValue.checkedText(Objects.requireNonNull(text, "text")));
+                calls, options, ttl, whenFull, LeaseValue.checkedText(Objects.requireNonNull(text, "text")), purpose);
+    }
+
+    AtomicCalls asCache() {
+        return new AtomicCalls(calls, options, ttl, whenFull, leaseText, Purpose.CACHE);
     }
 
     /** A thread that waits needs no executor. */
     AtomicCalls blocking() {
         return new AtomicCalls(
-                calls, CallOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs())), ttl, WhenFull.WAIT, leaseText);
+                calls,
+                CallOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs())),
+                ttl,
+                WhenFull.WAIT,
+                leaseText,
+                purpose);
     }
 
     long timeoutNs() {
@@ -221,7 +239,8 @@ record AtomicCalls(
     private <T> CallFuture<T> begin(
             final byte[] key, final byte @Nullable [] value, final Change change, final Function<Verdict, T> reader) {
         final ManagedFuture<T> future = new ManagedFuture<>(calls, options.executor());
-        final Caller<T> caller = new Caller<>(future, reader);
+        final boolean isForCache = purpose == Purpose.CACHE && value != null && change.kind() != Change.Kind.RELEASING;
+        final Caller<T> caller = isForCache ? new CacheCaller<>(future, reader) : new Caller<>(future, reader);
 
         final AtomicCall first = engine().change(key, value, change, timeoutNs(), caller);
         caller.call = caller.admissionState() == WaitingCaller.AdmissionState.DEFERRED
@@ -233,7 +252,7 @@ record AtomicCalls(
     }
 
     /** Ends a future with its operation. To run it cancels the operation. */
-    private final class Caller<T> extends WaitingCaller implements AtomicCall.Handler, Runnable {
+    private class Caller<T> extends WaitingCaller implements AtomicCall.Handler, Runnable {
         private final ManagedFuture<T> future;
         private final Function<Verdict, T> reader;
         private @Nullable AtomicCall call;
@@ -270,6 +289,18 @@ record AtomicCalls(
         @Override
         public void onError(final QuorateException error) {
             future.reject(error);
+        }
+    }
+
+    /** A class, since a field would make every call larger. */
+    private final class CacheCaller<T> extends Caller<T> {
+        CacheCaller(final ManagedFuture<T> future, final Function<Verdict, T> reader) {
+            super(future, reader);
+        }
+
+        @Override
+        public boolean isForCache() {
+            return true;
         }
     }
 

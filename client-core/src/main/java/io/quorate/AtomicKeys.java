@@ -96,6 +96,18 @@ public final class AtomicKeys {
     }
 
     /**
+     * Returns a view for values that the application can do without. Its {@code set}, {@code put}, {@code putIfAbsent} and
+     * {@code replace} are refused once a replica has used 60% of its space, so that other data finds room. They then fail with an
+     * {@link io.quorate.error.OverloadedException}, or with an {@link InDoubtException} that has one as its cause. A refusal does not remove the older
+     * value. Redis replicas, and nodes up to release 5, make no such difference.
+     *
+     * @return the view; this one stays as it is
+     */
+    public AtomicKeys asCache() {
+        return new AtomicKeys(settings.asCache());
+    }
+
+    /**
      * Returns a view with another timeout.
      *
      * @param options settings for its calls

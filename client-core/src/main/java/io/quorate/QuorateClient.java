@@ -84,8 +84,8 @@ public final class QuorateClient implements AutoCloseable {
         this.blocking = new BlockingCalls(calls, BlockingCalls.MARGIN_NS);
         this.async = new AsyncQuorateClient(neverBlocking);
         this.callbacks = new CallbackQuorateClient(neverBlocking);
-        this.atomic =
-                new AtomicKeys(new AtomicCalls(calls, CallOptions.DEFAULT, Ttl.NONE, AtomicCalls.WhenFull.FAIL, null));
+        this.atomic = new AtomicKeys(new AtomicCalls(
+                calls, CallOptions.DEFAULT, Ttl.NONE, AtomicCalls.WhenFull.FAIL, null, AtomicCalls.Purpose.DATA));
     }
 
     /**

@@ -7,7 +7,10 @@ public enum NodeFeature {
      * It takes an accept with {@code ReplicaRequest.FLAG_UNPREPARED}. Its state then counts as a promise against
      * lower accepts.
      */
-    SHORT_SETS(1);
+    SHORT_SETS(1),
+
+    /** It knows {@code ReplicaRequest.FLAG_CACHE}. */
+    CACHE_WRITES(2);
 
     private final long bit;
 

@@ -28,6 +28,10 @@ public record NodeSpace(
 
     private static final int PERCENT = 100;
     private static final int NEARLY_FULL_PERCENT = 80;
+
+    /** Well below the warning: a full cache is no reason for an alert, and the rounds that evict its entries take space too. */
+    private static final int CACHE_PERCENT = 60;
+
     private static final long LARGE_WRITE_BYTES = 4 << 20;
     private static final int KIB = 1_024;
     private static final String UNIT_PREFIXES = "KMGTPE";
@@ -59,6 +63,27 @@ public record NodeSpace(
     /** {@return whether 80% or more of the allowed space is used} */
     public boolean isNearlyFull() {
         return usedPercent() >= NEARLY_FULL_PERCENT;
+    }
+
+    /** {@return whether less than 60% of the allowed space is used, or that space is unknown} */
+    public boolean takesCacheWrites() {
+        return allowedBytes == UNKNOWN || takesCacheWrites(usedBytes, allowedBytes);
+    }
+
+    /**
+     * {@return whether a store with these figures takes the writes of caches}
+     *
+     * @param usedBytes the space in use
+     * @param allowedBytes the space from which new data is refused
+     */
+    public static boolean takesCacheWrites(final long usedBytes, final long allowedBytes) {
+        return usedBytes < allowedBytes / PERCENT * CACHE_PERCENT;
+    }
+
+    /** {@return why the store refuses the writes of caches, and what helps} */
+    public String cacheRefusal() {
+        return "its store is at " + usageText() + ", and takes cache entries only up to " + CACHE_PERCENT
+                + "%: shorten their TTL, or give it more space";
     }
 
     /** {@return whether at most 1% of the allowed space is left, and at most 4 MiB} */

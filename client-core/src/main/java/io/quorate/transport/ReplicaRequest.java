@@ -75,6 +75,13 @@ public interface ReplicaRequest {
     int FLAG_UNPREPARED = 1 << 6;
 
     /**
+     * Flag of a request that writes an atomic key: it is for a cache. A replica without
+     * {@linkplain io.quorate.ring.NodeSpace#takesCacheWrites() space for caches} answers {@link ReplicaListener#REFUSED} with
+     * {@link ReplicaListener#CODE_OVERLOADED}. Not sent if a replica has told its ring without {@link io.quorate.ring.NodeFeature#CACHE_WRITES}.
+     */
+    int FLAG_CACHE = 1 << 7;
+
+    /**
      * The kind of request.
      *
      * @return one of the kinds above

@@ -126,8 +126,7 @@ public final class StorageNode implements AutoCloseable {
                     handleAtomic(request, reply, current);
                 case ReplicaRequest.RING_STATE -> {
                     reply.setHeld(ReplicaReply.VALUE, 0, 0);
-                    final ByteBuffer encoded = current.encodedFor(
-                            request.flags(), this::space, takesShortSets ? NodeFeature.SHORT_SETS.bit() : 0);
+                    final ByteBuffer encoded = current.encodedFor(request.flags(), this::space, features());
                     reply.setValue(encoded, 0, encoded.limit());
                     reply.complete();
                 }
@@ -138,6 +137,20 @@ public final class StorageNode implements AutoCloseable {
             reply.fail(
                     ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the storage engine failed: " + e);
         }
+    }
+
+    private long features() {
+        return NodeFeature.CACHE_WRITES.bit() | (takesShortSets ? NodeFeature.SHORT_SETS.bit() : 0);
+    }
+
+    /** A refusal, not an overload: it must cause no retry, and say nothing of the node's health. */
+    private boolean admitsCache(final ReplicaRequest request, final NodeReply reply) {
+        if ((request.flags() & ReplicaRequest.FLAG_CACHE) == 0
+                || NodeSpace.takesCacheWrites(engine.usedBytes(), engine.allowedBytes())) {
+            return true;
+        }
+        reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_OVERLOADED, space().cacheRefusal());
+        return false;
     }
 
     /** An old client may repair a plain key with a reserved name. Storing it would raise the folder's format. */
@@ -179,8 +192,9 @@ public final class StorageNode implements AutoCloseable {
         final NodeFrame frame = reply.openFrame();
         final RequestValidator checks = frame == null ? validator : frame.validator();
         // Every atomic request includes a read. So it is not admitted as a write, which a joining node would accept.
-        if (!checks.admitsAtomic(request, reply, current.epoch, flags)
+        if (!checks.admitsAtomic(request, reply, current.epoch, flags | ReplicaRequest.FLAG_CACHE)
                 || !current.admits(request, reply, false)
+                || !admitsCache(request, reply)
                 || (ReplicaRequest.mayWrite(request) && !store.clocks().admits(request, reply))) {
             return;
         }

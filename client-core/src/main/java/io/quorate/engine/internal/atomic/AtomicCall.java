@@ -25,6 +25,11 @@ public final class AtomicCall extends Proposal implements Runnable {
             return false;
         }
 
+        /** Whether the call writes the entry of a cache. */
+        default boolean isForCache() {
+            return false;
+        }
+
         /** The origin of a lease's calls, or null. Their starts and handlers run within the {@link Mailbox}. */
         default @Nullable Object lease() {
             return null;
@@ -93,5 +98,10 @@ public final class AtomicCall extends Proposal implements Runnable {
     @Override
     protected boolean isRepeatable() {
         return handler.lease() != null || super.isRepeatable();
+    }
+
+    @Override
+    protected boolean isForCache() {
+        return handler.isForCache();
     }
 }

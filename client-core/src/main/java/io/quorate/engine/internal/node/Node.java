@@ -87,6 +87,8 @@ public final class Node {
     /** As last told. It outlasts the connection, so that a node that is down does not slow sets. */
     private volatile long features;
 
+    private volatile boolean hasToldFeatures;
+
     private final ProbeSchedule probes;
 
     /** For each shard, and only used by it: whether it has sent since its last flush. */
@@ -516,10 +518,16 @@ public final class Node {
     public void reported(final RingState state) {
         space = state.space();
         features = state.features();
+        hasToldFeatures = true;
     }
 
     public boolean has(final NodeFeature feature) {
         return feature.isIn(features);
+    }
+
+    /** False for a node that has never answered. */
+    public boolean isKnownToLack(final NodeFeature feature) {
+        return hasToldFeatures && !has(feature);
     }
 
     public NodeClock clock() {

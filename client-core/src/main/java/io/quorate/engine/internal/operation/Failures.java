@@ -15,6 +15,7 @@ import io.quorate.error.ValidationException;
 import io.quorate.quorum.internal.Decision;
 import io.quorate.quorum.internal.OperationState;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaRequest;
 import io.quorate.validation.KeyText;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
@@ -161,6 +162,7 @@ final class Failures {
         int invalid = -1;
         int unsupported = -1;
         boolean isDenied = false;
+        boolean isCacheFull = false;
         int overloaded = 0;
         int failed = 0;
         for (int i = 0; i < facts.replicaCount(); i++) {
@@ -172,6 +174,7 @@ final class Failures {
             if (facts.failures().fate(i) == ReplicaListener.REFUSED) {
                 invalid = code == ReplicaListener.CODE_INVALID || code == ReplicaListener.CODE_TOO_LARGE ? i : invalid;
                 unsupported = code == ReplicaListener.CODE_UNSUPPORTED ? i : unsupported;
+                isCacheFull |= code == ReplicaListener.CODE_OVERLOADED;
                 isDenied |=
                         code == ReplicaListener.CODE_UNAUTHENTICATED || code == ReplicaListener.CODE_PERMISSION_DENIED;
             }
@@ -181,6 +184,9 @@ final class Failures {
                 new ErrorDetails(details.outcome(), details.version(), false, details.answers(), null);
         if (invalid >= 0) {
             return new ValidationException(what + " was refused" + list(details.answers()), permanent);
+        }
+        if (isCacheFull && (facts.request().flags() & ReplicaRequest.FLAG_CACHE) != 0) {
+            return new OverloadedException(what + " found no space for caches" + list(details.answers()), permanent);
         }
         if (unsupported >= 0) {
             return new UnsupportedException(

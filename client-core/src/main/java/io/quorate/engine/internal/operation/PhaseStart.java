@@ -57,6 +57,7 @@ public final class PhaseStart {
     private final Shards shards;
     private final OperationSetup setup;
     private final SendWindow window;
+    private final CacheAdmission caches = new CacheAdmission();
 
     public PhaseStart(
             final Env env,
@@ -89,6 +90,9 @@ public final class PhaseStart {
         if (error == null) {
             error = admission.incapable(operation, current, ringSlot, key, 0, key.length, NO_BYTES, 0, 0);
         }
+        if (error == null && phase.isForCache()) {
+            error = CacheAdmission.refusal(current, ringSlot);
+        }
         if (error != null) {
             return refuse(error, listener);
         }
@@ -102,13 +106,15 @@ public final class PhaseStart {
             final int majority = setup.confirmCount(operation, ring);
             setup.prepare(slot.state(), slot.request(), ring.replicaCount(ringSlot), majority, majority, deadlineNs);
             PhaseMachine.prepare(slot.state(), phase.kind(), phase.version(), env.wallMs(), nowNs);
-            if ((phase.flags() & ReplicaRequest.FLAG_UNPREPARED) != 0) {
+            if ((phase.flags() & ReplicaRequest.FLAG_UNPREPARED) != 0 || phase.isForCache()) {
                 PhaseMachine.allowFallback(slot.state());
             }
             final byte[] state = Objects.requireNonNullElse(phase.state(), NO_BYTES);
             slot.request().key(key, 0, key.length);
             slot.request().value(state, 0, state.length, phase.state() == null);
-            slot.request().furtherFlags(phase.flags());
+            slot.request()
+                    .furtherFlags(
+                            phase.isForCache() ? caches.flagsFor(phase.flags(), current, ringSlot) : phase.flags());
             setup.identify(slot.request(), ring.epoch());
             slot.replicas(current, ringSlot);
             slot.answerTo(HANDLER, listener);

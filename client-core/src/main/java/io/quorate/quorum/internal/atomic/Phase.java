@@ -39,4 +39,12 @@ public record Phase(byte kind, Version version, byte @Nullable [] state, int fla
     public boolean onlyReads() {
         return kind == ReplicaRequest.READ_PAIR && version.timestamp() == 0;
     }
+
+    Phase forCache() {
+        return new Phase(kind, version, state, flags | ReplicaRequest.FLAG_CACHE);
+    }
+
+    public boolean isForCache() {
+        return (flags & ReplicaRequest.FLAG_CACHE) != 0;
+    }
 }

@@ -51,6 +51,11 @@ public class Proposal extends Chain.Link<Proposal> {
         return false;
     }
 
+    /** Whether it writes a value that replicas may refuse long before they are full. */
+    protected boolean isForCache() {
+        return false;
+    }
+
     /** Whether it may be applied twice, as a change that goes by its owner's name. No lineage need tell its fate then. */
     protected boolean isRepeatable() {
         return change.kind() == Change.Kind.RELEASING || change.kind().isSet();

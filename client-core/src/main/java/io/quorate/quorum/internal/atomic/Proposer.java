@@ -1,5 +1,6 @@
 package io.quorate.quorum.internal.atomic;
 
+import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.PrepareCondition;
@@ -232,7 +233,17 @@ public final class Proposer implements KeyMachine {
 
     private void begin(final Phase phase, final Stage.Active next, final KeyEffects out) {
         stage = next;
-        out.begin(phase, next.deadlineNs());
+        out.begin(!phase.onlyReads() && areAllForCache(next.proposals()) ? phase.forCache() : phase, next.deadlineNs());
+    }
+
+    /** A get or a delete must not be refused with a cache's write that shares its round. */
+    private static boolean areAllForCache(final List<Proposal> proposals) {
+        for (int i = 0; i < proposals.size(); i++) {
+            if (!proposals.get(i).isForCache()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The operations that have waited longest. So every operation of an open attempt is among them. */
@@ -502,7 +513,8 @@ public final class Proposer implements KeyMachine {
             open.removeIf(attempt -> attempt.version().equals(withdrawn));
             ended.proposals().forEach(proposal -> proposal.removeAttempt(withdrawn));
         }
-        if (ended instanceof Stage.Setting set && out.nowNs() - set.deadlineNs() < 0) {
+        final boolean isCacheFull = failed.error() instanceof OverloadedException && areAllForCache(ended.proposals());
+        if (ended instanceof Stage.Setting set && !isCacheFull && out.nowNs() - set.deadlineNs() < 0) {
             onSetFailed(set, failed.error(), out);
             return;
         }
