@@ -53,7 +53,9 @@
     <module>testing/junit</module>
     <module>integrations/shedlock</module>
     <module>integrations/spring-boot-starter</module>
+    <module>integrations/spring-serializer</module>
     <module>integrations/spring-session</module>
+    <module>integrations/spring-cache</module>
     <module>server/node-metrics</module>
     <module>load-targets/load-target-redis</module>
     <module>support/etcd-client</module>
@@ -329,7 +331,17 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>quorate-spring-serializer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>quorate-spring-session</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-spring-cache</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -25,6 +25,10 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-spring-boot-starter</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-spring-serializer</artifactId>
+    </dependency>
     <!-- The application's Spring Boot chooses the version. This is the oldest that it may choose. -->
     <dependency>
       <groupId>org.springframework.session</groupId>
@@ -63,18 +67,6 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator-autoconfigure</artifactId>
       <version>${spring-boot3.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.data</groupId>
-      <artifactId>spring-data-redis</artifactId>
-      <version>3.5.13</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

@@ -72,6 +72,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-spring-cache</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-jackson</artifactId>
     </dependency>
     <!-- The starter brings the direct transport. The test uses all the others too. -->

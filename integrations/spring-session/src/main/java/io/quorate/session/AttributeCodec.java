@@ -1,33 +1,35 @@
 package io.quorate.session;
 
+import io.quorate.serializer.ValueSerializer;
 import java.io.IOException;
 import java.io.NotSerializableException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.lang.reflect.Proxy;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.NestedExceptionUtils;
 
-/** Turns an attribute into bytes, and back. The first byte tells which serializer has written them, so sessions outlive the move to a custom one. */
+/** Turns an attribute into bytes, and back. */
 final class AttributeCodec {
-    /** Java serialization begins with 0xAC. */
-    private static final byte CUSTOM = 1;
+    private static final String SETTING = "spring.session.quorate.allowed-classes";
 
-    private final JavaSerializer standard;
-    private final @Nullable CustomSerializer custom;
+    private final ValueSerializer serializer;
+    private final @Nullable InjectedProxies proxies;
+
+    /** If the user allows their serial form, it stays in use, because instances of older releases read only that. */
+    private final boolean replacesScopedProxies;
 
     AttributeCodec(final List<String> patterns, final @Nullable ClassLoader loader) {
-        this(new JavaSerializer(new AllowedClasses(patterns, loader), null, loader), null);
+        this(ValueSerializer.allowing(patterns, SETTING, loader), null);
     }
 
-    private AttributeCodec(final JavaSerializer standard, final @Nullable CustomSerializer custom) {
-        this.standard = standard;
-        this.custom = custom;
-        if (custom != null) {
+    private AttributeCodec(final ValueSerializer serializer, final @Nullable InjectedProxies proxies) {
+        this.serializer = serializer;
+        this.proxies = proxies;
+        this.replacesScopedProxies = proxies != null && !serializer.allows(ProxyFactory.class);
+        if (serializer.isCustom()) {
             LoggerFactory.getLogger(AttributeCodec.class)
                     .info("sessions use the application's serializer: an instance without it cannot read them");
         }
@@ -35,21 +37,14 @@ final class AttributeCodec {
 
     /** With the application's own classes, scoped beans and serializer. */
     static AttributeCodec of(final List<String> patterns, final ConfigurableListableBeanFactory beans) {
-        final ClassLoader loader = beans.getBeanClassLoader();
-        final List<String> all = new ArrayList<>(patterns);
-        all.addAll(ApplicationClasses.patternsOf(beans));
-        return new AttributeCodec(
-                new JavaSerializer(new AllowedClasses(all, loader), new InjectedProxies(beans), loader),
-                CustomSerializer.in(beans));
+        return new AttributeCodec(ValueSerializer.of(patterns, SETTING, beans), new InjectedProxies(beans));
     }
 
     byte[] encode(final String name, final Object value) {
         try {
-            if (custom == null) {
-                return standard.write(value);
-            }
-            final byte[] bytes = Objects.requireNonNull(custom.write(value), "the serializer has returned null");
-            return ByteBuffer.allocate(1 + bytes.length).put(CUSTOM).put(bytes).array();
+            return FailedLogins.isOne(value) && !serializer.isCustom()
+                    ? writeFailedLogin((Throwable) value)
+                    : serializer.write(value, this::replaceProxy);
         } catch (final NotSerializableException e) {
             throw refusal(name, "must be Serializable, with all fields that are not transient", e);
         } catch (final IOException | RuntimeException | StackOverflowError e) {
@@ -57,17 +52,32 @@ final class AttributeCodec {
         }
     }
 
+    private byte[] writeFailedLogin(final Throwable failure) throws IOException {
+        try {
+            final byte[] bytes = serializer.write(
+                    failure,
+                    part -> part instanceof Throwable cause
+                                    && !cause.equals(failure)
+                                    && !serializer.allows(cause.getClass())
+                            ? FailedLogins.textOf(cause)
+                            : FailedLogins.withoutPassword(part));
+            serializer.read(bytes, proxies);
+            return bytes;
+        } catch (final IOException | ClassNotFoundException | RuntimeException e) {
+            // The exception itself is not allowed, or it holds something like a connection.
+            return serializer.write(FailedLogins.summaryOf(failure), part -> part);
+        }
+    }
+
+    private Object replaceProxy(final Object part) {
+        return replacesScopedProxies || (proxies != null && part instanceof Proxy)
+                ? InjectedProxies.replace(part)
+                : part;
+    }
+
     Object decode(final String name, final byte[] bytes) {
         try {
-            if (bytes[0] != CUSTOM) {
-                return standard.read(bytes);
-            }
-            if (custom == null) {
-                throw new IOException("it needs the bean " + CustomSerializer.JDBC_BEAN + " or "
-                        + CustomSerializer.REDIS_BEAN + " that has written it");
-            }
-            return Objects.requireNonNull(
-                    custom.read(Arrays.copyOfRange(bytes, 1, bytes.length)), "the serializer has returned null");
+            return serializer.read(bytes, proxies);
         } catch (final IOException | ClassNotFoundException | RuntimeException | LinkageError | StackOverflowError e) {
             throw refusal(name, "cannot be read", e);
         }

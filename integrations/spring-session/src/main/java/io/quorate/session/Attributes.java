@@ -37,6 +37,12 @@ final class Attributes {
     /** The names of those that a save must look at. */
     private final Set<String> watched = ConcurrentHashMap.newKeySet();
 
+    /** Those that the application has set since they were saved. Any other change is only detected. */
+    private final Set<String> explicit = ConcurrentHashMap.newKeySet();
+
+    /** Those whose detected change has yielded. If the application sets one after all, it is saved. */
+    private final Set<String> yielded = ConcurrentHashMap.newKeySet();
+
     /** The bytes of each object when it was handed out. They can differ from the stored ones, as by a hash table's capacity. */
     private final Map<String, byte[]> baselines = new ConcurrentHashMap<>();
 
@@ -92,20 +98,30 @@ final class Attributes {
         if (value != null) {
             changeOf(name, value, StoredSession.REMOVED);
         }
+        if (value == null || value != values.get(name) || !CurrentRequest.isResettingWhatItHasRead()) {
+            explicit.add(name);
+        }
         untouched.remove(name);
         values.compute(name, (same, old) -> value);
         watched.add(name);
     }
 
     /** What differs from the stored attributes. Each refusal is thrown once, so that the error page can still be sent. */
-    Map<String, byte[]> changesSince(final Map<String, byte[]> stored) {
+    AttributeChanges changesSince(final Map<String, byte[]> stored) {
         final Map<String, byte[]> changes = new HashMap<>();
+        final Map<String, byte[]> detected = new HashMap<>();
         for (final String name : List.copyOf(watched)) {
             try {
-                final byte[] bytes = changeOf(name, values.get(name), stored.getOrDefault(name, StoredSession.REMOVED));
+                final byte[] read = stored.getOrDefault(name, StoredSession.REMOVED);
+                final byte[] bytes = changeOf(name, values.get(name), read);
                 if (bytes != null) {
                     baselines.remove(name);
                     changes.put(name, bytes);
+                    if (!explicit.contains(name)) {
+                        detected.put(name, read);
+                    }
+                } else if (explicit.contains(name) && yielded.contains(name)) {
+                    changes.put(name, read);
                 }
             } catch (final IllegalArgumentException e) {
                 watched.remove(name);
@@ -116,7 +132,19 @@ final class Attributes {
                 throw e;
             }
         }
-        return changes;
+        return new AttributeChanges(changes, detected);
+    }
+
+    void onSaved(final AttributeChanges changes, final StoredSession saved) {
+
+        explicit.removeAll(changes.values().keySet());
+        yielded.removeAll(changes.values().keySet());
+        for (final String name : changes.missingIn(saved)) {
+            yielded.add(name);
+            LOG.warn(
+                    "a change within the attribute {} yields to that of another request: to make it win, call setAttribute",
+                    name);
+        }
     }
 
     /** Returns null if nothing has changed. */

@@ -1,5 +1,6 @@
 package io.quorate.session;
 
+import io.quorate.serializer.ValueSerializer;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
@@ -22,7 +23,7 @@ import org.springframework.web.context.request.WebRequest;
  * Stores by name the proxies that Spring injects into a session-scoped bean: of another scoped bean, or of the current request
  * or session. Their own serial forms consist of known gadget classes.
  */
-final class InjectedProxies {
+final class InjectedProxies implements ValueSerializer.References {
     private static final String CURRENT_OBJECT_HANDLER =
             "org.springframework.beans.factory.support.AutowireUtils$ObjectFactoryDelegatingInvocationHandler";
 
@@ -58,8 +59,14 @@ final class InjectedProxies {
         return object;
     }
 
-    Object resolve(final Reference reference) throws InvalidObjectException {
-        final String name = reference.name();
+    @Override
+    public Class<?> type() {
+        return Reference.class;
+    }
+
+    @Override
+    public Object resolve(final Object reference) throws InvalidObjectException {
+        final String name = ((Reference) reference).name();
         if (ScopedProxyUtils.isScopedTarget(name) && beans.containsBean(name)) {
             return beans.getBean(ScopedProxyUtils.getOriginalBeanName(name));
         }

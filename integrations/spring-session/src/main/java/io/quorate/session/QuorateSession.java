@@ -4,6 +4,7 @@ import io.quorate.error.QuorateException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -60,19 +61,27 @@ final class QuorateSession implements Session {
         }
     }
 
-    private void write(final Instant access, final @Nullable Duration newTimeout, final Map<String, byte[]> changes) {
-        final boolean isRenewal = !isNew && newTimeout == null && changes.isEmpty();
+    private void write(final Instant access, final @Nullable Duration newTimeout, final AttributeChanges changes) {
+        final boolean isRenewal =
+                !isNew && newTimeout == null && changes.values().isEmpty();
         if (isRenewal && Duration.between(known.accessed(), access).abs().compareTo(known.renewalGap()) < 0) {
             return;
         }
-        final StoredSession next = known.with(access, newTimeout, changes);
+        final StoredSession next = known.with(access, newTimeout, changes.values());
         try {
             if (isNew) {
                 keys.create(id, next);
-            } else if (!keys.change(id, next.ttl(), stored -> stored.with(access, newTimeout, changes)) && !isRenewal) {
-                LOG.warn(
-                        "a change is dropped (attributes: {}): its session has ended or changed its ID during the request",
-                        changes.keySet());
+                attributes.onSaved(changes, next);
+            } else {
+                final Optional<StoredSession> saved =
+                        keys.change(id, next, stored -> stored.with(access, newTimeout, changes.applicableTo(stored)));
+                if (saved.isPresent()) {
+                    attributes.onSaved(changes, saved.get());
+                } else if (!isRenewal) {
+                    LOG.warn(
+                            "a change is dropped (attributes: {}): its session has ended or changed its ID during the request",
+                            changes.values().keySet());
+                }
             }
         } catch (final QuorateException e) {
             if (!isRenewal) {
@@ -137,6 +146,11 @@ final class QuorateSession implements Session {
 
     @Override
     public void setLastAccessedTime(final Instant time) {
+        // Every filter of Spring Session calls this before it lets a request have the session.
+        if (SessionIds.isHandle(id)) {
+            throw new IllegalStateException(
+                    "a session that was found by its user or its handle takes no time of access: to end it, call deleteById");
+        }
         accessed = time;
     }
 

@@ -20,10 +20,13 @@ import org.springframework.boot.web.server.Cookie.SameSite;
 import org.springframework.boot.web.servlet.DelegatingFilterProxyRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
+import org.springframework.security.core.session.SessionRegistry;
 import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.config.annotation.web.http.SpringHttpSessionConfiguration;
+import org.springframework.session.security.SpringSessionBackedSessionRegistry;
 import org.springframework.session.security.web.authentication.SpringSessionRememberMeServices;
 import org.springframework.session.web.http.CookieSerializer;
 import org.springframework.session.web.http.DefaultCookieSerializer;
@@ -73,6 +76,18 @@ public class QuorateSessionAutoConfiguration {
         public <S extends Session> SessionRepositoryFilter<? extends Session> springSessionRepositoryFilter(
                 final SessionRepository<S> repository) {
             return new ReadOnceFilter<>(repository, super::springSessionRepositoryFilter);
+        }
+    }
+
+    /** Without it, {@code maximumSessions} counts in each instance, and waits for events that tell of a logout. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(SessionRegistry.class)
+    static class Security {
+        @Bean
+        @Fallback
+        @ConditionalOnMissingBean
+        SessionRegistry quorateSessionRegistry(final QuorateSessionRepository sessions) {
+            return new SpringSessionBackedSessionRegistry<>(sessions);
         }
     }
 

@@ -4,13 +4,16 @@ import io.quorate.QuorateClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.Session;
-import org.springframework.session.SessionRepository;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -22,7 +25,7 @@ import org.springframework.util.ClassUtils;
  * attribute that could not be read again causes an {@link IllegalArgumentException}: when it is set, or at the save if it has
  * changed since.
  */
-public final class QuorateSessionRepository implements SessionRepository<Session> {
+public final class QuorateSessionRepository implements FindByIndexNameSessionRepository<Session> {
 
     private static final Logger LOG = LoggerFactory.getLogger(QuorateSessionRepository.class);
 
@@ -67,7 +70,7 @@ public final class QuorateSessionRepository implements SessionRepository<Session
             final QuorateSessionProperties properties,
             final Duration timeout,
             final AttributeCodec codec) {
-        this.keys = new SessionKeys(client.atomic(), properties.namespace());
+        this.keys = new SessionKeys(client.atomic(), properties.namespace(), codec);
         this.codec = codec;
         this.timeout = timeout;
     }
@@ -87,13 +90,49 @@ public final class QuorateSessionRepository implements SessionRepository<Session
     public @Nullable Session findById(final String id) {
         try {
             return keys.read(id)
-                    .map(stored -> new QuorateSession(keys, codec, id, stored))
+                    .map(stored -> new QuorateSession(
+                            keys, codec, id, SessionIds.isHandle(id) ? readablePartOf(stored) : stored))
                     .orElse(null);
         } catch (final IllegalArgumentException e) {
             // An error would lock the user out, and a session without one of its attributes may lack a restriction.
             LOG.warn("the session {} counts as absent: {}", keys.keyOf(id), e.getMessage());
             return null;
         }
+    }
+
+    /**
+     * Finds the sessions of a user. The cluster knows no IDs, so all but the session of the current request have a handle in place of
+     * theirs. It works for {@link #findById} and {@link #deleteById} on any instance, and never as a cookie.
+     *
+     * @param indexName {@link #PRINCIPAL_NAME_INDEX_NAME}; any other index is empty
+     * @param user the user's name
+     * @return the sessions by their {@link Session#getId()}
+     */
+    @Override
+    public Map<String, Session> findByIndexNameAndIndexValue(final String indexName, final String user) {
+        final Map<String, Session> found = new LinkedHashMap<>();
+        if (PRINCIPAL_NAME_INDEX_NAME.equals(indexName) && user != null) {
+            final Optional<String> current = CurrentRequest.sessionId();
+            keys.readAllOf(user).forEach((hash, stored) -> {
+                final String id = current.filter(own -> SessionIds.hashOf(own).equals(hash))
+                        .orElse(SessionIds.handleOf(hash));
+                found.put(id, new QuorateSession(keys, codec, id, readablePartOf(stored)));
+            });
+        }
+        return found;
+    }
+
+    /** Another instance may have the missing classes, and serve the session. So it must be possible to end it here. */
+    private StoredSession readablePartOf(final StoredSession stored) {
+        final Map<String, byte[]> unreadable = new HashMap<>();
+        stored.attributes().forEach((name, bytes) -> {
+            try {
+                codec.decode(name, bytes);
+            } catch (final IllegalArgumentException e) {
+                unreadable.put(name, StoredSession.REMOVED);
+            }
+        });
+        return stored.with(stored.accessed(), null, unreadable);
     }
 
     @Override

@@ -32,11 +32,15 @@ final class ReadOnceFilter<S extends Session> extends SessionRepositoryFilter<S>
             final HttpServletRequest request, final HttpServletResponse response, final FilterChain chain)
             throws ServletException, IOException {
         final OneRequest sessions = new OneRequest();
-        filters.apply(sessions)
-                .doFilter(
-                        request,
-                        response,
-                        (in, out) -> chain.doFilter(new Renewing((HttpServletRequest) in, sessions::renew), out));
+        filters.apply(sessions).doFilter(request, response, (in, out) -> {
+            final HttpServletRequest renewing = new Renewing((HttpServletRequest) in, sessions::renew);
+            final Object outer = CurrentRequest.swap(renewing);
+            try {
+                chain.doFilter(renewing, new LengthReportingResponse((HttpServletResponse) out));
+            } finally {
+                CurrentRequest.swap(outer);
+            }
+        });
     }
 
     /**
@@ -79,6 +83,9 @@ final class ReadOnceFilter<S extends Session> extends SessionRepositoryFilter<S>
 
         @Override
         public @Nullable S findById(final String id) {
+            if (SessionIds.isHandle(id)) {
+                return null;
+            }
             S session = found;
             if (session == null || !session.getId().equals(id)) {
                 session = repository.findById(id);

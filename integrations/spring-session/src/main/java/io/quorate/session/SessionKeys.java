@@ -7,14 +7,19 @@ import io.quorate.AtomicValue;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.ConcurrentModificationException;
 import java.util.HashSet;
-import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -24,32 +29,91 @@ final class SessionKeys {
 
     private static final int MAX_TRIES = 3;
 
+    /** Sessions that are read within one timeout. */
+    private static final int BATCH = 256;
+
     private final AtomicKeys keys;
     private final String namespace;
+    private final Logins logins;
 
-    SessionKeys(final AtomicKeys keys, final String namespace) {
+    SessionKeys(final AtomicKeys keys, final String namespace, final AttributeCodec codec) {
         this.keys = keys;
         this.namespace = namespace;
+        this.logins = new Logins(new UserIndex(keys, namespace), codec);
     }
 
     Optional<StoredSession> read(final String id) {
         return sessionIn(keys.get(keyOf(id))).filter(StoredSession::isAlive);
     }
 
-    void create(final String id, final StoredSession session) {
-        settled(keyOf(id), key -> keys.withTtl(session.ttl()).put(key, session.encode()));
+    /** By the hash of the ID. */
+    Map<String, StoredSession> readAllOf(final String user) {
+        final Map<String, StoredSession> found = new LinkedHashMap<>();
+        final List<String> candidates = new ArrayList<>();
+        logins.candidatesOf(user).forEach(hash -> candidates.add(keyOf(SessionIds.handleOf(hash))));
+        int next = 0;
+        while (next < candidates.size()) {
+            final List<String> batch = List.copyOf(candidates.subList(next, Math.min(next + BATCH, candidates.size())));
+            next += batch.size();
+            keys.getAll(batch)
+                    .forEach((key, result) -> sessionIn(result.orElseThrow()).ifPresent(session -> {
+                        if (session.isAlive() && logins.namesOf(session).contains(user)) {
+                            found.put(hashIn(key), session);
+                        } else if (isOurs(session.movedTo()) && !candidates.contains(session.movedTo())) {
+                            // Its ID has changed since the index was read.
+                            candidates.add(session.movedTo());
+                        }
+                    }));
+        }
+        return found;
     }
 
-    /** Returns false if the ID is dead. */
-    boolean change(final String id, final Duration ttl, final UnaryOperator<StoredSession> change) {
-        Duration written = ttl;
-        Optional<StoredSession> now = update(keyOf(id), keys.withTtl(ttl), change);
+    void create(final String id, final StoredSession session) {
+        logins.list(SessionIds.hashOf(id), session, Instant.now().plus(session.ttl()));
+        write(keyOf(id), key -> keys.withTtl(session.ttl()).put(key, session.encode()));
+    }
+
+    /** The real expiry is by the cluster's clocks, and from the time of the write. */
+    private void listAfterWrite(final String key, final AtomicValue value) {
+        sessionIn(value)
+                .filter(StoredSession::isAlive)
+                .ifPresent(session -> logins.list(hashIn(key), session, Objects.requireNonNull(value.expiresAt())));
+    }
+
+    /** Returns what is stored then, or nothing if the ID is dead. {@code expected} is that if no other request has written. */
+    Optional<StoredSession> change(
+            final String id, final StoredSession expected, final UnaryOperator<StoredSession> change) {
+        Duration written = expected.ttl();
+        Optional<StoredSession> now = listAndUpdate(id, expected, change);
         // Another request may have changed the timeout or the ID.
         for (int i = 0; i < MAX_TRIES && now.isPresent() && !now.get().ttl().equals(written); i++) {
             written = now.get().ttl();
-            now = update(keyOf(id), keys.withTtl(written), same -> same);
+            now = listAndUpdate(id, now.get(), same -> same);
         }
-        return now.filter(StoredSession::isAlive).isPresent();
+        return now.filter(StoredSession::isAlive);
+    }
+
+    /** Another request may have stored a login that this one does not know. That too must be listed before its life is extended. */
+    private Optional<StoredSession> listAndUpdate(
+            final String id, final StoredSession expected, final UnaryOperator<StoredSession> change) {
+        final AtomicReference<StoredSession> merged = new AtomicReference<>(expected);
+        for (int tries = 1; ; tries++) {
+            final StoredSession listed = Objects.requireNonNull(merged.get());
+            final boolean mayRepeat = tries < MAX_TRIES;
+            logins.list(SessionIds.hashOf(id), listed, Instant.now().plus(expected.ttl()));
+            try {
+                return update(keyOf(id), keys.withTtl(expected.ttl()), stored -> {
+                    final StoredSession next = change.apply(stored);
+                    if (mayRepeat && !Logins.areSame(next, listed)) {
+                        merged.set(next);
+                        throw new ConcurrentModificationException();
+                    }
+                    return next;
+                });
+            } catch (final ConcurrentModificationException e) {
+                // Nothing was written.
+            }
+        }
     }
 
     /** Returns false if the old ID is dead already. */
@@ -64,7 +128,7 @@ final class SessionKeys {
         if (last.isEmpty()) {
             delete(newId);
         } else if (!Arrays.equals(last.get().encode(), known.encode())) {
-            change(newId, last.get().ttl(), copy -> last.get());
+            change(newId, last.get(), copy -> last.get());
         }
         return last.isPresent();
     }
@@ -72,7 +136,7 @@ final class SessionKeys {
     void delete(final String id) {
         final Set<String> visited = new HashSet<>();
         String key = keyOf(id);
-        while (key.startsWith(namespace + "/") && visited.add(key)) {
+        while (isOurs(key) && visited.add(key)) {
             key = update(key, keys, alive -> null).map(StoredSession::movedTo).orElse("");
         }
     }
@@ -80,12 +144,26 @@ final class SessionKeys {
     /** Changes the session if its ID is alive. Returns what the key holds then. */
     private Optional<StoredSession> update(
             final String key, final AtomicKeys view, final Function<StoredSession, @Nullable StoredSession> change) {
+        final AtomicReference<@Nullable StoredSession> replaced = new AtomicReference<>();
         final UnaryOperator<byte @Nullable []> onBytes = bytes -> {
             final StoredSession before = bytes == null ? null : StoredSession.decode(bytes);
             final StoredSession after = before != null && before.isAlive() ? change.apply(before) : before;
+            replaced.set(before);
             return after == null ? null : after.encode();
         };
-        return sessionIn(settled(key, name -> view.update(name, onBytes)));
+        final Optional<StoredSession> now = sessionIn(write(key, name -> view.update(name, onBytes)));
+        final StoredSession last = replaced.get();
+        // The entry of an ID that has changed stays, and leads a reader of the index to the new one.
+        if (last != null && last.isAlive() && now.isEmpty()) {
+            logins.onEnded(hashIn(key), last);
+        }
+        return now;
+    }
+
+    private AtomicValue write(final String key, final Function<byte[], AtomicResult> write) {
+        final AtomicValue value = settled(key, write);
+        listAfterWrite(key, value);
+        return value;
     }
 
     /** Applies a write once: a second time, it could undo that of another request. */
@@ -118,13 +196,16 @@ final class SessionKeys {
         return Optional.ofNullable(value.bytes()).map(StoredSession::decode);
     }
 
-    /** An ID is a secret, and keys appear in errors. The hash also makes a valid key of any cookie. */
+    private boolean isOurs(final String key) {
+        return key.startsWith(namespace + "/");
+    }
+
+    private String hashIn(final String key) {
+        return key.substring(namespace.length() + 1);
+    }
+
+    /** Keys appear in errors, so they have no ID. The hash also makes a valid key of any cookie. */
     String keyOf(final String id) {
-        try {
-            final byte[] hash = MessageDigest.getInstance("SHA-256").digest(id.getBytes(StandardCharsets.UTF_8));
-            return namespace + "/" + HexFormat.of().formatHex(hash);
-        } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return namespace + "/" + SessionIds.hashOf(id);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.session;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -9,12 +10,11 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.session.Session;
-import org.springframework.session.SessionRepository;
 
-/** Shows or ends a session by its ID, with the same answers as Boot's own endpoint. */
+/** Shows or ends a session by its ID, and lists those of a user, with the same answers as Boot's own endpoint. */
 @Endpoint(id = "sessions")
 final class SessionsEndpoint {
-    private final SessionRepository<Session> sessions;
+    private final QuorateSessionRepository sessions;
 
     record Summary(
             String id,
@@ -25,7 +25,9 @@ final class SessionsEndpoint {
             boolean expired)
             implements OperationResponseBody {}
 
-    SessionsEndpoint(final SessionRepository<Session> sessions) {
+    record Summaries(List<Summary> sessions) implements OperationResponseBody {}
+
+    SessionsEndpoint(final QuorateSessionRepository sessions) {
         this.sessions = sessions;
     }
 
@@ -33,15 +35,24 @@ final class SessionsEndpoint {
     @Nullable
     Summary show(@Selector final String sessionId) {
         final Session found = sessions.findById(sessionId);
-        return found == null
-                ? null
-                : new Summary(
-                        found.getId(),
-                        found.getAttributeNames(),
-                        found.getCreationTime(),
-                        found.getLastAccessedTime(),
-                        found.getMaxInactiveInterval().toSeconds(),
-                        found.isExpired());
+        return found == null ? null : summaryOf(found);
+    }
+
+    @ReadOperation
+    Summaries list(final String username) {
+        return new Summaries(sessions.findByPrincipalName(username).values().stream()
+                .map(SessionsEndpoint::summaryOf)
+                .toList());
+    }
+
+    private static Summary summaryOf(final Session found) {
+        return new Summary(
+                found.getId(),
+                found.getAttributeNames(),
+                found.getCreationTime(),
+                found.getLastAccessedTime(),
+                found.getMaxInactiveInterval().toSeconds(),
+                found.isExpired());
     }
 
     @DeleteOperation

@@ -17,6 +17,7 @@ import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -45,7 +46,7 @@ class QuorateSessionRepositoryTest {
             })
             .connect();
 
-    private final SessionKeys keys = new SessionKeys(client.atomic(), "s");
+    private final SessionKeys keys = new SessionKeys(client.atomic(), "s", new AttributeCodec(List.of(), null));
     private final QuorateSessionRepository sessions =
             new QuorateSessionRepository(client, new QuorateSessionProperties("s", List.of()), TIMEOUT);
     private final String id = save(sessions.createSession(), "user", "zoë");
@@ -90,6 +91,31 @@ class QuorateSessionRepositoryTest {
         writer.<Map<String, Integer>>getAttribute("cart").put("tea", 1);
         sessions.save(writer);
         assertEquals(Map.of("tea", 1), sessions.findById(id).getAttribute("cart"));
+    }
+
+    @Test
+    void shouldYieldWhenAChangeWasOnlyDetected() {
+        save(first, "cart", new ArrayList<>(List.of("tea")));
+        final Session reader = sessions.findById(id);
+        final List<String> stale = reader.getAttribute("cart");
+        stale.add("total");
+        save(second, "cart", List.of("tea", "milk"));
+
+        save(reader, "page", 2);
+        stale.add("tax");
+        sessions.save(reader);
+        assertEquals(List.of("tea", "milk"), sessions.findById(id).getAttribute("cart"));
+        assertEquals(2, sessions.findById(id).<Integer>getAttribute("page"));
+
+        // The advice of the warning.
+        save(reader, "cart", stale);
+        assertEquals(stale, sessions.findById(id).getAttribute("cart"));
+
+        final Session late = sessions.findById(id);
+        late.<List<String>>getAttribute("cart").add("total");
+        save(second, "cart", null);
+        sessions.save(late);
+        assertNull(sessions.findById(id).getAttribute("cart"));
     }
 
     @Test
@@ -228,7 +254,7 @@ class QuorateSessionRepositoryTest {
 
     @Test
     void shouldApplyAChangeOnceWhenItWasInDoubt() {
-        keys.change(id, TIMEOUT, stored -> {
+        keys.change(id, keys.read(id).orElseThrow(), stored -> {
             if (client.metrics().value(Counter.FAILED_IN_DOUBT) == 0) {
                 refuseOnTwoNodes();
             }

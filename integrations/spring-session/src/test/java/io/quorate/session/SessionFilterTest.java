@@ -2,7 +2,9 @@ package io.quorate.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
@@ -12,7 +14,10 @@ import jakarta.servlet.Filter;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +33,7 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.session.MapSessionRepository;
 import org.springframework.session.SessionRepository;
+import org.springframework.session.web.http.SessionRepositoryFilter;
 
 @Tag("slow")
 class SessionFilterTest {
@@ -89,6 +95,37 @@ class SessionFilterTest {
                                         .size());
                     });
         }
+    }
+
+    @Test
+    void shouldGiveNoSessionWhenTheCookieIsAHandle() {
+        runner.run(context -> {
+            final QuorateSessionRepository sessions = context.getBean(QuorateSessionRepository.class);
+            serve(context.getBean(Filter.class), request -> request.getSession()
+                    .setAttribute(QuorateSessionRepository.PRINCIPAL_NAME_INDEX_NAME, "ada"));
+            final String handle =
+                    sessions.findByPrincipalName("ada").keySet().iterator().next();
+            final Cookie cookie =
+                    new Cookie("SESSION", Base64.getEncoder().encodeToString(handle.getBytes(StandardCharsets.UTF_8)));
+
+            serve(context.getBean(Filter.class), request -> assertNull(request.getSession(false)), cookie);
+            assertThrows(
+                    IllegalStateException.class,
+                    () -> serve(new SessionRepositoryFilter<>(sessions), HttpServletRequest::getSession, cookie));
+        });
+    }
+
+    @Test
+    void shouldSetTheCookieBeforeTheLastByteWhenTheLengthIsAPlainHeader() {
+        runner.run(context -> {
+            final MockHttpServletResponse response = new MockHttpServletResponse();
+            context.getBean(Filter.class).doFilter(new MockHttpServletRequest(), response, (in, out) -> {
+                ((HttpServletRequest) in).getSession();
+                ((HttpServletResponse) out).setHeader("content-length", "2");
+                out.getOutputStream().write(new byte[2]);
+                assertNotNull(response.getCookie("SESSION"));
+            });
+        });
     }
 
     @Test

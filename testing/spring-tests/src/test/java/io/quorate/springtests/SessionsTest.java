@@ -35,7 +35,8 @@ class SessionsTest {
 
     @BeforeAll
     static void start() {
-        container = Shop.start("--spring.autoconfigure.exclude=" + QuorateSessionAutoConfiguration.class.getName());
+        container = Shop.start("--spring.autoconfigure.exclude=" + Shop.REDIS_OF_BOOT_3 + ","
+                + QuorateSessionAutoConfiguration.class.getName());
         quorate = Shop.start();
         assertFalse(container.containsBean("springSessionRepositoryFilter"));
     }
@@ -64,6 +65,8 @@ class SessionsTest {
             /checkout?a; /cart?kind=tea; /checkout?b                | [] true a true; [tea]; [tea] true b false
             /form?mail=x&age=1; /errors; /errors                    | /errors; [Email]; none
             /form?mail=a@b&age=old; /errors                         | /errors; [typeMismatch]
+            /cart?kind=a; /slow?then=/cart?kind=b; /cart?kind=c     | [a]; ; [a, b, c]
+            /wizard; /slow-step?then=/wizard; /wizard               | /step-1; ; /step-3
             /zone; /zone                                            | none; Europe/Paris
             /wizard; /wizard                                        | /step-1; /step-2
             /me; POST /login?username=ada; /me; POST /logout; /me   | /login; /me?continue; ada; /login?logout; /login

@@ -35,6 +35,9 @@ import org.springframework.web.context.annotation.SessionScope;
 @EnableAutoConfiguration
 @Import({ShopPages.class, ShopPages.Wizard.class})
 public class Shop {
+    /** Redis is on the class path for the comparison. */
+    static final String REDIS_OF_BOOT_3 = "org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration";
+
     static final AtomicInteger ENDED_CARTS = new AtomicInteger();
 
     public static void main(final String[] arguments) {
@@ -46,7 +49,11 @@ public class Shop {
     }
 
     static SpringApplicationBuilder builder() {
-        return new SpringApplicationBuilder(Shop.class)
+        return builder(Shop.class);
+    }
+
+    static SpringApplicationBuilder builder(final Class<?>... sources) {
+        return new SpringApplicationBuilder(sources)
                 .properties(
                         "server.address=127.0.0.1",
                         "server.port=0",
@@ -54,9 +61,10 @@ public class Shop {
                         "server.servlet.session.tracking-modes=cookie",
                         "quorate.url=quorate+embedded://",
                         "quorate.timeout=30s",
+                        "spring.autoconfigure.exclude=" + REDIS_OF_BOOT_3,
                         "quorate.connect-in-background=false",
                         "quorate.dial-timeout=30s",
-                        "management.endpoints.web.exposure.include=sessions");
+                        "management.endpoints.web.exposure.include=sessions,metrics");
     }
 
     static int portOf(final ConfigurableApplicationContext context) {
@@ -66,6 +74,14 @@ public class Shop {
     @SuppressWarnings("serial") // as applications write it
     static class Cart implements Serializable {
         private final List<Object> items = new ArrayList<>();
+
+        private Integer total;
+
+        /** A getter that remembers. */
+        int total() {
+            total = total == null ? 10 * items.size() : total;
+            return total;
+        }
 
         List<Object> items() {
             return items;

@@ -122,6 +122,13 @@ class ShopPages {
         return cart.items().toString();
     }
 
+    /** It has no body, so Spring sets the cart again before the session is saved. */
+    @GetMapping("/slow")
+    void slow(final HttpServletRequest request, final String then) {
+        cart.total();
+        Visitor.askMeanwhile(request, then);
+    }
+
     @GetMapping("/checkout")
     String checkout() {
         return checkout.summary();
@@ -208,6 +215,15 @@ class ShopPages {
         @ModelAttribute("steps")
         List<String> steps() {
             return new ArrayList<>();
+        }
+
+        @GetMapping("/slow-step")
+        void slow(
+                @ModelAttribute("steps") final List<String> steps,
+                final HttpServletRequest request,
+                final String then) {
+            steps.set(0, "seen");
+            Visitor.askMeanwhile(request, then);
         }
 
         @GetMapping("/wizard")

@@ -1,5 +1,6 @@
 package io.quorate.springtests;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,6 +13,13 @@ final class Visitor {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private String cookie = "none=none";
+
+    /** A second request of the same user. */
+    static void askMeanwhile(final HttpServletRequest first, final String line) {
+        final Visitor same = new Visitor();
+        same.cookie = first.getHeader("Cookie");
+        same.ask(first.getLocalPort(), line);
+    }
 
     /** Takes a path, perhaps after a method. Returns the page, the path of a redirect, or else the status. */
     String ask(final int port, final String line) {

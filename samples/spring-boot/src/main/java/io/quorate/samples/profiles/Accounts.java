@@ -8,6 +8,7 @@ import io.quorate.QuorateMap;
 import io.quorate.jackson.JacksonCodec;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.cache.annotation.Cacheable;
 import org.springframework.stereotype.Service;
 
 /** Everything that the service stores. */
@@ -38,6 +39,8 @@ public class Accounts {
         return false;
     }
 
+    /** The cache answers in one round trip instead of two. An absent name may be registered at any time, so it is not cached. */
+    @Cacheable(cacheNames = "profiles", unless = "#result == null")
     public Optional<Profile> profile(final String name) {
         return names.get(name).flatMap(profiles::get);
     }

@@ -310,7 +310,8 @@ class ModuleRulesTest {
     @Test
     void shouldUseOnlyThePublicApiWhenAModuleIsAnAdapter() throws IOException {
         final List<Path> sources = Project.filesEndingIn(".java").stream()
-                .filter(file -> file.toString().matches(".*/(shedlock|spring-session|ycsb)/src/main/.*"))
+                .filter(file -> file.toString()
+                        .matches(".*/(shedlock|spring-serializer|spring-session|spring-cache|ycsb)/src/main/.*"))
                 .toList();
         Assertions.assertFalse(sources.isEmpty());
         for (final Path source : sources) {

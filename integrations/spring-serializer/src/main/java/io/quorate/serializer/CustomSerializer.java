@@ -1,4 +1,4 @@
-package io.quorate.session;
+package io.quorate.serializer;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -23,19 +23,22 @@ interface CustomSerializer {
     Object read(byte[] bytes);
 
     /** Returns null if the application has neither bean. */
-    static @Nullable CustomSerializer in(final BeanFactory beans) {
-        final ConversionService service = find(beans, ConversionService.class, JDBC_BEAN);
+    static @Nullable CustomSerializer in(final BeanFactory beans, final String serviceName, final String redisName) {
+        final ConversionService service = find(beans, ConversionService.class, serviceName);
         if (service != null) {
             return new OfJdbc(service);
         }
         return ClassUtils.isPresent(
                         "org.springframework.data.redis.serializer.RedisSerializer",
                         CustomSerializer.class.getClassLoader())
-                ? OfRedis.in(beans)
+                ? OfRedis.in(beans, redisName)
                 : null;
     }
 
     private static <T> @Nullable T find(final BeanFactory beans, final Class<T> type, final String qualifier) {
+        if (beans.containsBean(qualifier) && !beans.isTypeMatch(qualifier, type)) {
+            return null;
+        }
         try {
             return BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, type, qualifier);
         } catch (final NoSuchBeanDefinitionException e) {
@@ -65,8 +68,8 @@ interface CustomSerializer {
     /** Needs Spring Data Redis, but no server. */
     record OfRedis(RedisSerializer<Object> serializer) implements CustomSerializer {
         @SuppressWarnings("unchecked") // as in Spring Session
-        static @Nullable CustomSerializer in(final BeanFactory beans) {
-            final RedisSerializer<Object> found = find(beans, RedisSerializer.class, REDIS_BEAN);
+        static @Nullable CustomSerializer in(final BeanFactory beans, final String name) {
+            final RedisSerializer<Object> found = find(beans, RedisSerializer.class, name);
             return found == null ? null : new OfRedis(found);
         }
 

@@ -1,4 +1,4 @@
-package io.quorate.session;
+package io.quorate.serializer;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -6,56 +6,26 @@ import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
-import java.lang.reflect.Proxy;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.core.ConfigurableObjectInputStream;
 
 /** Java serialization, which Spring Security's classes need, confined to an allow-list. */
 final class JavaSerializer {
     private final AllowedClasses allowed;
-    private final @Nullable InjectedProxies proxies;
     private final @Nullable ClassLoader loader;
 
-    /** If the user allows their serial form, it stays in use, because instances of older releases read only that. */
-    private final boolean replacesScopedProxies;
-
-    JavaSerializer(
-            final AllowedClasses allowed, final @Nullable InjectedProxies proxies, final @Nullable ClassLoader loader) {
+    JavaSerializer(final AllowedClasses allowed, final @Nullable ClassLoader loader) {
         this.allowed = allowed;
-        this.proxies = proxies;
         this.loader = loader;
-        this.replacesScopedProxies = proxies != null && !allowed.allows(ProxyFactory.class);
     }
 
-    byte[] write(final Object value) throws IOException {
-        if (!FailedLogins.isOne(value)) {
-            return writeReplacing(value, this::replaceProxy);
-        }
-        try {
-            final byte[] bytes = writeReplacing(
-                    value,
-                    part -> part instanceof Throwable cause && !cause.equals(value) && !allowed.allows(cause.getClass())
-                            ? FailedLogins.textOf(cause)
-                            : FailedLogins.withoutPassword(part));
-            read(bytes);
-            return bytes;
-        } catch (final IOException | ClassNotFoundException | RuntimeException e) {
-            // The exception itself is not allowed, or it holds something like a connection.
-            return writeReplacing(FailedLogins.summaryOf((Throwable) value), part -> part);
-        }
+    boolean allows(final Class<?> type) {
+        return allowed.allows(type);
     }
 
-    private Object replaceProxy(final Object part) {
-        return replacesScopedProxies || (proxies != null && part instanceof Proxy)
-                ? InjectedProxies.replace(part)
-                : part;
-    }
-
-    private static byte[] writeReplacing(final Object value, final UnaryOperator<Object> replacement)
-            throws IOException {
+    static byte[] write(final Object value, final UnaryOperator<Object> replacement) throws IOException {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new Output(bytes, replacement)) {
             out.writeObject(value);
@@ -63,8 +33,9 @@ final class JavaSerializer {
         return bytes.toByteArray();
     }
 
-    Object read(final byte[] bytes) throws IOException, ClassNotFoundException {
-        try (Input in = new Input(bytes)) {
+    Object read(final byte[] bytes, final ValueSerializer.@Nullable References references)
+            throws IOException, ClassNotFoundException {
+        try (Input in = new Input(bytes, references)) {
             return Objects.requireNonNull(in.readObject());
         }
     }
@@ -86,31 +57,32 @@ final class JavaSerializer {
 
     private final class Input extends ConfigurableObjectInputStream {
         private final ObjectInputFilter filter;
+        private final ValueSerializer.@Nullable References references;
 
         /** The filter is asked about a resolved proxy next. That comes from the context, not from the stream. */
         private boolean hasJustResolved;
 
-        Input(final byte[] bytes) throws IOException {
+        Input(final byte[] bytes, final ValueSerializer.@Nullable References references) throws IOException {
             super(new ByteArrayInputStream(bytes), loader);
             this.filter = allowed.filterFor(bytes.length);
-            enableResolveObject(true);
+            this.references = references;
+            enableResolveObject(references != null);
             // A filter for the whole JVM stays in force.
             setObjectInputFilter(ObjectInputFilter.merge(this::check, getObjectInputFilter()));
         }
 
         private ObjectInputFilter.Status check(final ObjectInputFilter.FilterInfo next) {
-            final boolean isOurs =
-                    hasJustResolved || (proxies != null && next.serialClass() == InjectedProxies.Reference.class);
+            final boolean isOurs = hasJustResolved || (references != null && next.serialClass() == references.type());
             hasJustResolved = false;
             return isOurs ? ObjectInputFilter.Status.ALLOWED : filter.checkInput(next);
         }
 
         @Override
         protected Object resolveObject(final Object part) throws IOException {
-            if (proxies == null || !(part instanceof InjectedProxies.Reference reference)) {
+            if (references == null || !references.type().isInstance(part)) {
                 return part;
             }
-            final Object proxy = proxies.resolve(reference);
+            final Object proxy = references.resolve(part);
             hasJustResolved = true;
             return proxy;
         }

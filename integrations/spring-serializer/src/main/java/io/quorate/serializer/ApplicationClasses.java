@@ -1,4 +1,4 @@
-package io.quorate.session;
+package io.quorate.serializer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.Set;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 
-/** Finds the application's own classes, which sessions may hold without a setting. */
+/** Finds the application's own classes, which need no setting. */
 final class ApplicationClasses {
     /** An application in one of these packages shares it with libraries, and so with gadget classes. */
     private static final Set<String> SHARED =

@@ -1,0 +1,182 @@
+package io.quorate.cache;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.sql.Timestamp;
+import java.util.ArrayList;
+import java.util.Calendar;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Describes a key in the same way in every JVM.
+ *
+ * <p>Equal keys must have the same <em>text</em>, or an evict would miss. So an object of an unknown class counts by its
+ * {@code toString()}, as on Redis: its fields may hold more than {@code equals} looks at. But {@code toString()} may also show less.
+ * So the fields make a <em>fingerprint</em>, and an entry with another one is a miss.
+ */
+final class CacheKey {
+    /** A key may refer to a whole graph of objects. */
+    private static final int MAX_DEPTH = 64;
+
+    private static final int MAX_OBJECTS = 10_000;
+
+    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(final Class<?> type) {
+            final List<Field> fields = new ArrayList<>();
+            ReflectionUtils.doWithFields(
+                    type,
+                    fields::add,
+                    field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+                            && !field.isSynthetic()
+                            && field.trySetAccessible());
+            fields.sort(Comparator.comparing(Field::getName));
+            return fields;
+        }
+    };
+
+    private static final RareWarning NEVER_HITS = new RareWarning();
+
+    private CacheKey() {}
+
+    static String textOf(final @Nullable Object key) {
+        return describe(key, CacheKey::textOf, CacheKey::ownTextOf);
+    }
+
+    /** A key that cannot be looked at in full gets one that matches no other, and so never hits. */
+    static String fingerprintOf(final Object key) {
+        try {
+            return new Walk().of(key);
+        } catch (final RuntimeException e) {
+            NEVER_HITS.log(
+                    "a cache key cannot be compared, so it always misses; name the key, as in key = \"#id\"",
+                    e.toString());
+            return UUID.randomUUID().toString();
+        }
+    }
+
+    private static final class Walk {
+        /** The depth of each object on the way to the present one. */
+        private final IdentityHashMap<@Nullable Object, Integer> path = new IdentityHashMap<>();
+
+        private int objects;
+
+        String of(final @Nullable Object part) {
+            if (part != null && part.getClass().getName().startsWith("org.hibernate.collection.") && objects > 0) {
+                // To look would load it, and its entity has an ID.
+                return "";
+            }
+            final Integer depth = path.putIfAbsent(part, path.size());
+            if (depth != null) {
+                return "cycle " + depth;
+            }
+            final String text = describe(part, this::of, this::ofOther);
+            path.remove(part);
+            return text;
+        }
+
+        private String ofOther(final Object part) {
+            if (!isOpen(part.getClass())) {
+                return hasOwnText(part) ? part.toString() : "";
+            }
+            if (++objects > MAX_OBJECTS
+                    || path.size() > MAX_DEPTH
+                    || !nameOf(part.getClass()).equals(part.getClass().getName())) {
+                throw new IllegalArgumentException(part.getClass().getName() + " is a proxy, or lies beyond "
+                        + MAX_DEPTH + " levels or " + MAX_OBJECTS + " objects");
+            }
+            return join(fieldsOf(part).map(this::of));
+        }
+    }
+
+    @SuppressWarnings("JavaUtilDate") // its text lacks the milliseconds
+    private static String describe(
+            final @Nullable Object key,
+            final Function<@Nullable Object, String> ofPart,
+            final Function<Object, String> ofOther) {
+        if (key == null) {
+            return "null";
+        } else if (key instanceof String text) {
+            return "text " + text;
+        } else if (key instanceof Enum<?> constant) {
+            return constant.getDeclaringClass().getName() + " " + constant.name();
+        } else if (key instanceof Timestamp time) {
+            return "timestamp " + time.toInstant();
+        } else if (key instanceof Date date) {
+            return "date " + date.getTime();
+        } else if (key instanceof Calendar date) {
+            return "calendar " + date.getTimeInMillis() + " "
+                    + date.getTimeZone().getID();
+        } else if (key instanceof Optional<?> optional) {
+            return "optional " + ofPart.apply(optional.orElse(null));
+        } else if (key instanceof Set<?> set) {
+            return "set " + join(set.stream().map(ofPart).sorted());
+        } else if (key instanceof Collection<?> list) {
+            return "list " + join(list.stream().map(ofPart));
+        } else if (key instanceof Map<?, ?> map) {
+            return "map " + ofPart.apply(map.entrySet());
+        } else if (key instanceof Map.Entry<?, ?> entry) {
+            return "entry " + join(Stream.of(ofPart.apply(entry.getKey()), ofPart.apply(entry.getValue())));
+        } else if (key instanceof ByteBuffer buffer) {
+            return "buffer " + StandardCharsets.ISO_8859_1.decode(buffer.duplicate());
+        } else if (key.getClass().isArray()) {
+            return "array "
+                    + join(IntStream.range(0, Array.getLength(key)).mapToObj(i -> ofPart.apply(Array.get(key, i))));
+        }
+        final boolean isTuple = (key instanceof SimpleKey || key instanceof Record) && isOpen(key.getClass());
+        return nameOf(key.getClass()) + " " + (isTuple ? join(fieldsOf(key).map(ofPart)) : ofOther.apply(key));
+    }
+
+    /** The proxy of an entity or a bean counts as its class. */
+    private static String nameOf(final Class<?> type) {
+        return (type.getName().contains("$HibernateProxy") ? type.getSuperclass() : ClassUtils.getUserClass(type))
+                .getName();
+    }
+
+    /** The JDK's classes never are, whatever a JVM has opened. */
+    private static boolean isOpen(final Class<?> type) {
+        return !type.getName().startsWith("java.") && !FIELDS.get(type).isEmpty();
+    }
+
+    private static Stream<@Nullable Object> fieldsOf(final Object key) {
+        return FIELDS.get(key.getClass()).stream().map(field -> ReflectionUtils.getField(field, key));
+    }
+
+    /** With lengths, so that no part can pass for two. */
+    static String join(final Stream<String> parts) {
+        return parts.map(part -> part.length() + ":" + part).collect(Collectors.joining());
+    }
+
+    private static boolean hasOwnText(final Object key) {
+        return !String.valueOf(key).startsWith(nameOf(key.getClass()) + "@");
+    }
+
+    private static String ownTextOf(final Object key) {
+        if (hasOwnText(key)) {
+            return key.toString();
+        }
+
+        throw new IllegalStateException(
+                "a cache key has a " + key.getClass().getName()
+                        + ", which means nothing in another instance: give it a toString(), or name the key, as in key = \"#id\"");
+    }
+}

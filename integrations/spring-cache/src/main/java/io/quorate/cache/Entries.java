@@ -1,0 +1,175 @@
+package io.quorate.cache;
+
+import io.quorate.AtomicKeys;
+import io.quorate.AtomicValue;
+import io.quorate.KeyResult;
+import io.quorate.version.Version;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The stored entries of one cache.
+ *
+ * <p>An entry carries the <em>generation</em> of its cache, which is the version of one further key. A get reads both at once, and a
+ * clear writes only that key. No version comes twice, so to delete it clears the cache too.
+ */
+final class Entries {
+    private static final byte FORMAT = 1;
+    private static final int HASH_BYTES = 24;
+    private static final int FINGERPRINT_BYTES = 16;
+    private static final int HEADER_BYTES = 1 + 2 * Long.BYTES + FINGERPRINT_BYTES;
+    private static final int MAX_VISIBLE_CHARS = 64;
+
+    /** The name of a key's entry, and what tells it from other keys of that name. */
+    record Address(String name, String fingerprint) {}
+
+    /**
+     * What a get has found.
+     *
+     * @param generation null if the cache has none
+     * @param value null for a miss
+     * @param version of whatever the key holds, or null
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Found(
+            @Nullable Version generation,
+            byte @Nullable [] value,
+            @Nullable Version version) {}
+
+    private final AtomicKeys keys;
+    private final CacheWrites writes;
+    private final Duration ttl;
+    private final String identity;
+
+    /** Only for operators: the hash has all that tells keys apart. */
+    private final String visiblePrefix;
+
+    private final byte[] generationKey;
+
+    Entries(
+            final AtomicKeys keys,
+            final CacheWrites writes,
+            final String prefix,
+            final String cache,
+            final Duration ttl) {
+        this.keys = keys;
+        this.writes = writes;
+        this.ttl = ttl;
+        this.identity = CacheKey.join(Stream.of(prefix, cache));
+        final String visible = (prefix + cache).replaceAll("[^\\w.:-]", "_");
+        this.visiblePrefix =
+                "spring-cache/" + visible.substring(0, Math.min(visible.length(), MAX_VISIBLE_CHARS)) + "/";
+        this.generationKey = bytesOf(nameOf("") + ".generation");
+    }
+
+    Address addressOf(final Object key) {
+        final boolean isPlain = key instanceof String || ClassUtils.isPrimitiveWrapper(key.getClass());
+        return new Address(nameOf(CacheKey.textOf(key)), isPlain ? "" : CacheKey.fingerprintOf(key));
+    }
+
+    Found get(final Address address) {
+        return found(address, keys.getAllBytes(List.of(generationKey, bytesOf(address.name()))));
+    }
+
+    CompletableFuture<Found> getLater(final Address address, final Executor executor) {
+        // A plain future, since one of the client's ties its continuations to the client's threads.
+        return CompletableFuture.completedFuture(List.of(generationKey, bytesOf(address.name())))
+                .thenCompose(keys.async()::getAllBytes)
+                .whenCompleteAsync((results, error) -> {}, executor)
+                .thenApply(results -> found(address, results));
+    }
+
+    private Found found(final Address address, final List<KeyResult<AtomicValue>> results) {
+        final Version generation = results.get(0).orElseThrow().version();
+        final AtomicValue entry = results.get(1).orElseThrow();
+        if (generation == null) {
+            // Now, so that a clear during the caller's load ends what that puts.
+            return new Found(newGeneration(), null, entry.version());
+        }
+        final byte[] bytes = entry.bytes();
+        final boolean isHit = bytes != null
+                && bytes.length >= HEADER_BYTES
+                && Arrays.equals(bytes, 0, HEADER_BYTES, encode(address, generation, new byte[0]), 0, HEADER_BYTES);
+        return new Found(
+                generation, isHit ? Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length) : null, entry.version());
+    }
+
+    /** Null if the cache has none, and no space for one. */
+    @Nullable
+    Version generation() {
+        final Version present = keys.get(generationKey).version();
+        return present == null ? newGeneration() : present;
+    }
+
+    private @Nullable Version newGeneration() {
+        return writes.create(generationKey);
+    }
+
+    /** Returns false if the key has lost its entry instead. */
+    boolean put(final Address address, final @Nullable Version generation, final byte[] value) {
+        if (generation == null) {
+            evict(address);
+            return false;
+        }
+        return writes.setOrRemove(bytesOf(address.name()), encode(address, generation, value), ttl, generationKey);
+    }
+
+    /** Puts a value unless the key has changed since a miss. */
+    CacheWrites.Replacement replace(final Address address, final Found miss, final byte[] value) {
+        return miss.generation() == null
+                ? CacheWrites.Replacement.REFUSED
+                : writes.replace(
+                        bytesOf(address.name()), encode(address, miss.generation(), value), ttl, miss.version());
+    }
+
+    void evict(final Address address) {
+        writes.remove(bytesOf(address.name()), generationKey);
+    }
+
+    void clear() {
+        writes.renewOrDelete(generationKey);
+    }
+
+    private static byte[] encode(final Address address, final Version generation, final byte[] value) {
+        return ByteBuffer.allocate(HEADER_BYTES + value.length)
+                .put(FORMAT)
+                .putLong(generation.timestamp())
+                .putLong(generation.writerId())
+                .put(
+                        address.fingerprint().isEmpty()
+                                ? new byte[FINGERPRINT_BYTES]
+                                : hashOf(address.fingerprint(), FINGERPRINT_BYTES))
+                .put(value)
+                .array();
+    }
+
+    private String nameOf(final String text) {
+        return visiblePrefix + Base64.getUrlEncoder().encodeToString(hashOf(identity + text, HASH_BYTES));
+    }
+
+    private static byte[] hashOf(final String text, final int length) {
+        // By its chars, since a charset gives all lone surrogates the same bytes.
+        final ByteBuffer chars = ByteBuffer.allocate(Character.BYTES * text.length());
+        chars.asCharBuffer().put(text);
+        try {
+            return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(chars.array()), length);
+        } catch (final NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static byte[] bytesOf(final String name) {
+        return name.getBytes(StandardCharsets.US_ASCII);
+    }
+}

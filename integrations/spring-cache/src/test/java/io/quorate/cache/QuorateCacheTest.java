@@ -1,0 +1,266 @@
+package io.quorate.cache;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.AtomicKeys;
+import io.quorate.QuorateClient;
+import io.quorate.error.OverloadedException;
+import io.quorate.error.QuorateException;
+import io.quorate.metrics.Counter;
+import io.quorate.node.MemoryEngine;
+import io.quorate.transport.inprocess.EmbeddedCluster;
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Date;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.mock.env.MockEnvironment;
+
+class QuorateCacheTest {
+    private final EmbeddedCluster cluster =
+            EmbeddedCluster.builder().storeLimits(Long.MAX_VALUE, 2 << 20).start();
+    private final QuorateClient client =
+            cluster.clientBuilder().requestTimeout(Duration.ofMinutes(1)).connect();
+    private final Cache cache = cacheOf("", "c");
+    private final Cache other = cacheOf("", "c");
+
+    private Cache cacheOf(final String prefix, final String name) {
+        final GenericApplicationContext context = new GenericApplicationContext();
+        context.setEnvironment(new MockEnvironment().withProperty("spring.cache.quorate.key-prefix", prefix));
+        return new QuorateCacheManager(client, context).getCache(name);
+    }
+
+    @AfterEach
+    void close() {
+        client.close();
+        cluster.close();
+    }
+
+    record Pair(Object first, Object second) {}
+
+    /** Its text hides a field. */
+    static class Query {
+        final Object owner;
+
+        Query(final Object owner) {
+            this.owner = owner;
+        }
+
+        @Override
+        public String toString() {
+            return "query";
+        }
+    }
+
+    @Test
+    @SuppressWarnings("JavaUtilDate") // as applications use it
+    void shouldKeepAnEntryForEachKeyWhenTheirTextsAreAlike() {
+        final List<Object> keys = List.of(
+                "1",
+                1,
+                1L,
+                '1',
+                List.of(1),
+                Set.of(1),
+                new int[] {1},
+                Optional.of(1),
+                "",
+                SimpleKey.EMPTY,
+                "\ud800",
+                "\ud801",
+                new SimpleKey("a, b", "c"),
+                new SimpleKey("a", "b, c"),
+                new SimpleKey(null, 1),
+                new SimpleKey("null", 1),
+                new Pair("a", 1),
+                new Pair("a", "1"),
+                Map.of("a", "b"),
+                Map.of("b", "a"),
+                new Date(1),
+                new Date(2),
+                "x".repeat(100_000) + "a",
+                "x".repeat(100_000) + "b",
+                ByteBuffer.wrap(new byte[] {1}),
+                ByteBuffer.wrap(new byte[] {2}));
+        IntStream.range(0, keys.size()).forEach(i -> cache.put(keys.get(i), i));
+        IntStream.range(0, keys.size()).forEach(i -> assertEquals(i, other.get(keys.get(i), Integer.class)));
+
+        cache.put(new Query(1), "mine");
+        assertNull(other.get(new Query(2)));
+        assertEquals("mine", other.get(new Query(1), String.class));
+        assertThrows(IllegalStateException.class, () -> cache.get(new Object()));
+
+        final Function<Object, Object> deep =
+                leaf -> Stream.iterate(leaf, Query::new).skip(100).findFirst().orElseThrow();
+        cache.put(deep.apply(1), "mine");
+        assertNull(other.get(deep.apply(2)));
+    }
+
+    @Test
+    void shouldShareAnEntryWhenKeysAreEqual() {
+        cache.put(new SimpleKey(new LinkedHashSet<>(List.of(1, 2)), List.of(TimeUnit.DAYS)), "v");
+        assertEquals(
+                "v",
+                other.get(
+                        new SimpleKey(new LinkedHashSet<>(List.of(2, 1)), Arrays.asList(TimeUnit.DAYS)), String.class));
+    }
+
+    @Test
+    void shouldKeepCachesApartWhenTheirNamesAreAlike() {
+        final List<Cache> caches = List.of(
+                cacheOf("a", "b"), cacheOf("", "ab"), cacheOf("", "ä"), cacheOf("", "ö"), cacheOf("", "n".repeat(999)));
+        caches.forEach(each -> each.put("k", caches.indexOf(each)));
+        for (final Cache each : caches) {
+            assertEquals(caches.indexOf(each), each.get("k", Integer.class));
+            each.clear();
+        }
+    }
+
+    @Test
+    void shouldMissWhenTheValueWasLoadedBeforeAClear() {
+        assertNull(cache.get("blocking"));
+        assertNull(cache.retrieve("future").join());
+        cache.get("sync", () -> {
+            other.clear();
+            return "old";
+        });
+        cache.put("blocking", "old");
+        cache.put("future", "old");
+        List.of("blocking", "future", "sync").forEach(key -> assertNull(other.get(key), key));
+    }
+
+    @Test
+    void shouldLeaveNoOlderValueWhenTheNewOneCannotBeStoredOrRead() {
+        for (final Object value : List.of(new byte[2 << 20], new File("not allowed"))) {
+            cache.put("k", "old");
+            cache.put("k", value);
+            assertNull(other.get("k"));
+        }
+        cache.put("k", "old");
+        assertThrows(IllegalArgumentException.class, () -> cache.put("k", new Object()));
+        assertNull(other.get("k"));
+    }
+
+    @Test
+    void shouldLoadOnceWhenManyCallersMissAtOnce() {
+        final ExecutorService callers = Executors.newFixedThreadPool(8);
+        final AtomicInteger loads = new AtomicInteger();
+        for (int key = 1; key <= 50; key++) {
+            final int wanted = key;
+            IntStream.range(0, 16)
+                    .mapToObj(i -> i % 2 == 0
+                            ? CompletableFuture.supplyAsync(() -> cache.get(wanted, loads::incrementAndGet), callers)
+                            : cache.retrieve(wanted, () -> CompletableFuture.completedFuture(loads.incrementAndGet())))
+                    .toList()
+                    .forEach(value -> assertEquals(wanted, value.join()));
+        }
+        callers.shutdown();
+    }
+
+    @Test
+    void shouldLetTheNextCallerLoadWhenALoadHasFailed() {
+        assertThrows(
+                Cache.ValueRetrievalException.class,
+                () -> cache.get("k", () -> List.of().iterator().next()));
+        assertThrows(CompletionException.class, () -> cache.retrieve(
+                        "k", () -> CompletableFuture.failedFuture(new IOException()))
+                .join());
+        assertNull(cache.get("k", () -> null));
+        assertNull(other.get("k").get());
+    }
+
+    @Test
+    void shouldHaveOneWinnerWhenManyPutIfAbsent() {
+        for (final Runnable before : List.<Runnable>of(() -> {}, () -> cache.evict("k"), cache::clear)) {
+            before.run();
+            assertEquals(
+                    1,
+                    IntStream.range(0, 20)
+                            .parallel()
+                            .filter(i -> (i % 2 == 0 ? cache : other).putIfAbsent("k", i) == null)
+                            .count());
+        }
+    }
+
+    @Test
+    void shouldEvictAndClearWhenOtherDataHasFilledTheNodes() {
+        List.of("evicted", "replaced", "cleared").forEach(key -> cache.put(key, "old"));
+        for (final int bytes : new int[] {10_000, 1}) {
+            assertThrows(OverloadedException.class, () -> IntStream.range(0, 10_000)
+                    .forEach(i -> client.put(bytes + "/" + i, "x".repeat(bytes))));
+        }
+        cacheOf("", "c").evict("evicted");
+
+        assertNull(other.get("evicted"));
+
+        assertEquals("old", other.get("cleared", String.class));
+        cacheOf("", "c").put("replaced", "new");
+        assertNull(other.get("replaced"));
+        cacheOf("", "c").clear();
+        assertNull(other.get("cleared"));
+        assertEquals("loaded", other.get("cleared", () -> "loaded"));
+    }
+
+    @Test
+    void shouldStopAtItsShareWhenEveryWriteIsAFullRound() {
+        cluster.nodes().forEach(node -> node.storage().refuseShortSets());
+        final AtomicKeys keys = client.atomic().asCache();
+        final String value = "x".repeat(10_000);
+        for (final IntConsumer write : List.<IntConsumer>of(
+                i -> keys.set("set" + i, value),
+                i -> keys.put("put" + i, value),
+                i -> keys.putIfAbsent("claim" + i, value))) {
+            assertTrue(assertThrows(QuorateException.class, () -> IntStream.range(0, 1_000)
+                            .forEach(write))
+                    .getMessage()
+                    .contains("up to 60%"));
+        }
+        cluster.nodes().forEach(node -> assertEquals(60, node.storage().space().usedPercent(), 2));
+        assertEquals(0, client.metrics().value(Counter.NODES_SICK));
+        assertTrue(keys.delete("set0").applied());
+    }
+
+    @Test
+    void shouldNotBringAValueBackWhenOnlyOneReplicaHasTakenItsPut() {
+        final AtomicInteger started = new AtomicInteger();
+        try (EmbeddedCluster unequal = EmbeddedCluster.builder()
+                        .engines((node, env) -> new MemoryEngine(
+                                env, Long.MAX_VALUE, started.getAndIncrement() == 0 ? 64 << 20 : 2 << 20))
+                        .start();
+                QuorateClient own = unequal.clientBuilder()
+                        .requestTimeout(Duration.ofMinutes(1))
+                        .connect()) {
+            final Cache entries = new QuorateCacheManager(own, new GenericApplicationContext()).getCache("c");
+            assertNull(entries.get("k"));
+            IntStream.range(0, 130).forEach(i -> own.put("k" + i, "x".repeat(10_000)));
+
+            entries.put("k", "refused by two");
+            unequal.node(2).crash();
+            assertNull(entries.get("k"));
+        }
+    }
+}

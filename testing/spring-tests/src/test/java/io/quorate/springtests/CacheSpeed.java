@@ -1,0 +1,92 @@
+package io.quorate.springtests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.quorate.QuorateClient;
+import io.quorate.cache.QuorateCacheManager;
+import io.quorate.testkit.contract.target.ServerProcess;
+import io.quorate.testkit.server.RedisServers;
+import java.io.Serializable;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.cache.Cache;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.data.redis.cache.RedisCacheManager;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+
+/** Measures hits on one Redis server and on three nodes, by turns. It runs only by its name; see docs/spring-cache.md. */
+class CacheSpeed {
+    private static final int THREADS = 32;
+    private static final int KEYS = 10_000;
+    private static final int SECONDS = 2;
+    private static final int WARM_ROUNDS = 8;
+    private static final int ROUNDS = 7;
+
+    record Row(int id, String text) implements Serializable {}
+
+    @Test
+    void shouldOnlyHitWhenBothCachesAreFilled(@TempDir final Path folder) throws Exception {
+        final int port = ServerProcess.freePort();
+        final LettuceConnectionFactory connections = new LettuceConnectionFactory("127.0.0.1", port);
+        final ServerProcess server = RedisServers.start(port, folder);
+        try (server;
+                Nodes nodes = new Nodes(folder);
+                QuorateClient client = QuorateClient.connect(nodes.url())) {
+            connections.start();
+            final GenericApplicationContext context = new GenericApplicationContext();
+            AutoConfigurationPackages.register(context, getClass().getPackageName());
+            final Cache quorate = new QuorateCacheManager(client, context).getCache("rows");
+            final Cache redis = RedisCacheManager.create(connections).getCache("rows");
+            for (final Cache cache : List.of(redis, quorate)) {
+                IntStream.range(0, KEYS).parallel().forEach(i -> cache.put(i, new Row(i, "x".repeat(100))));
+            }
+            final List<Double> ratios = new ArrayList<>();
+            for (int round = -WARM_ROUNDS; round < ROUNDS; round++) {
+                final long ofRedis = hitsPerSecond(redis);
+                final long ofQuorate = hitsPerSecond(quorate);
+                System.out.printf("round %d: Redis %d, Quorate %d hits a second%n", round, ofRedis, ofQuorate);
+                if (round >= 0) {
+                    ratios.add((double) ofQuorate / ofRedis);
+                }
+            }
+            Collections.sort(ratios);
+            System.out.printf(
+                    "relative to Redis: %.2f (%.2f to %.2f)%n",
+                    ratios.get(ROUNDS / 2), ratios.get(0), ratios.get(ROUNDS - 1));
+        } finally {
+            connections.destroy();
+        }
+    }
+
+    private static long hitsPerSecond(final Cache cache) throws InterruptedException, ExecutionException {
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+        final Callable<Long> caller = () -> {
+            long hits = 0;
+            for (; System.nanoTime() - endNs < 0; hits++) {
+                final int key = ThreadLocalRandom.current().nextInt(KEYS);
+                assertEquals(key, cache.get(key, Row.class).id());
+            }
+            return hits;
+        };
+        final ExecutorService threads = Executors.newCachedThreadPool();
+        long total = 0;
+        for (final Future<Long> hits : threads.invokeAll(Collections.nCopies(THREADS, caller))) {
+            total += hits.get();
+        }
+        threads.shutdown();
+        return total / SECONDS;
+    }
+}
