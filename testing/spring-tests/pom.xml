@@ -27,7 +27,14 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- The parent fixes the version of its core, and the other jars must match. -->
+      <!-- The parent fixes the versions of some of their jars, and the others must match. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-bom</artifactId>
@@ -92,6 +99,16 @@
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-resolver-dns</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Libraries whose objects end up in sessions and caches. -->
