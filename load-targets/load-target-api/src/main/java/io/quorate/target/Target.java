@@ -35,7 +35,10 @@ public interface Target extends AutoCloseable {
         return Eviction.NONE;
     }
 
-    /** {@return the servers that tell their limit, so that a load that cannot fit is refused; none by default} */
+    /**
+     * {@return the servers that tell their limit, as they are now; none by default}
+     * A load is refused if it cannot fit, and stops before a server is full. So this is asked often, by one thread at a time. It may block for a timeout.
+     */
     default List<ServerSpace> space() {
         return List.of();
     }
@@ -71,7 +74,17 @@ public interface Target extends AutoCloseable {
         return false;
     }
 
-    /**
+    /** {@return whether {@link Call#lock} and {@link Call#unlock} work; false by default} */
+default boolean hasLocks() {
+return false;
+}
+
+/** {@return whether {@link Call#incrementInWindow} works; false by default} */
+default boolean hasRateLimits() {
+return false;
+}
+
+/**
      * Creates a call. The engine uses it for one operation after another, and creates one per operation in flight.
      *
      * @param completion receives the end of each operation
@@ -181,6 +194,39 @@ public interface Target extends AutoCloseable {
         default void increment(final byte[] key) {
             throw new UnsupportedOperationException("this target has no counters");
         }
+
+        /**
+         * Begins to add 1 to a counter that expires. Only the change that creates it sets its time to live. It passes the new number to
+         * {@link Completion#onCounter}. Called only if {@link Target#hasRateLimits()}.
+         *
+         * @param key the counter
+         * @param windowMs its time to live, in milliseconds
+         */
+default void incrementInWindow(final byte[] key, final long windowMs) {
+throw new UnsupportedOperationException("this target has no rate limits");
+}
+
+        /**
+         * Begins one try to take a lock. It calls {@link Completion#onLock}, and ends as {@link Outcome#OK} also if the lock was
+         * taken. Called only if {@link Target#hasLocks()}.
+         *
+         * @param key the lock
+         * @param owner a positive number that no other try has
+         * @param ttlMs when the lock frees itself, in milliseconds
+         */
+default void lock(final byte[] key, final long owner, final long ttlMs) {
+throw new UnsupportedOperationException("this target has no locks");
+}
+
+        /**
+         * Begins to free a lock, if it still has this owner. Called only if {@link Target#hasLocks()}.
+         *
+         * @param key the lock
+         * @param owner as it was passed to {@link #lock}
+         */
+default void unlock(final byte[] key, final long owner) {
+throw new UnsupportedOperationException("this target has no locks");
+}
     }
 
     /** Receives the end of a call's operation. */
@@ -224,6 +270,13 @@ public interface Target extends AutoCloseable {
          * @param changed whether this operation has added 1
          */
         default void onCounter(final long number, final boolean changed) {}
+
+        /**
+         * Passes the result of {@link Call#lock}. Called before its {@link #onDone} with {@link Outcome#OK}, on the same thread.
+         *
+         * @param acquired false if another owner has the lock
+         */
+default void onLock(final boolean acquired) {}
 
         /**
          * Ends the operation. Called exactly once per operation, no later than shortly after {@link TargetConfig#timeout}, on any thread,

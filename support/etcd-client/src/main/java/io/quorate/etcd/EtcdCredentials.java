@@ -1,5 +1,9 @@
 package io.quorate.etcd;
 
+import java.util.Objects;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.KeyManager;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
@@ -40,7 +44,14 @@ final class EtcdCredentials {
         return credentials;
     }
 
-    /** Takes the present files for the next connections. On another thread, since callers must not wait for a disk. */
+    SSLContext ofHttp() throws GeneralSecurityException {
+final Managers held = Objects.requireNonNull(managers);
+final SSLContext context = SSLContext.getInstance("TLS");
+context.init(held.files().identity() == null ? null : new KeyManager[] {held.keys()}, held.files().trusted() == null ? null : new TrustManager[] {held.trust()}, null);
+return context;
+}
+
+/** Takes the present files for the next connections. On another thread, since callers must not wait for a disk. */
     void renewSoon() {
         final Managers renewed = managers;
         if (renewed != null && isRenewing.compareAndSet(false, true)) {

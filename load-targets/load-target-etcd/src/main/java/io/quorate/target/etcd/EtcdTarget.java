@@ -1,5 +1,7 @@
 package io.quorate.target.etcd;
 
+import io.quorate.target.ServerSpace;
+import java.util.List;
 import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
 import io.quorate.etcd.EtcdClient;
@@ -42,6 +44,7 @@ final class EtcdTarget implements Target {
 
     private final TargetConfig config;
     private final EtcdClient client;
+private final EtcdSpace space;
     private final boolean serializable;
     private final byte[] prefix;
     private volatile Map<String, String> facts = Map.of();
@@ -56,14 +59,15 @@ final class EtcdTarget implements Target {
         }
         final TargetConfig.Tls tls = config.tls();
         final TargetEvents events = config.events();
-        this.client = new EtcdClient(
-                new EtcdOptions(
+        final EtcdOptions options = new EtcdOptions(
                         config.servers(),
                         config.user(),
                         config.password(),
                         tls == null ? null : new EtcdOptions.Tls(tls.ca(), tls.certificate(), tls.key()),
-                        config.passwordFile()),
+                        config.passwordFile());
+this.client = new EtcdClient(options,
                 (server, connected) -> events.event(connected ? "connected" : "disconnected", server, null));
+this.space = new EtcdSpace(client, options);
     }
 
     @Override
@@ -124,6 +128,11 @@ final class EtcdTarget implements Target {
     }
 
     @Override
+public List<ServerSpace> space() {
+return space.read();
+}
+
+@Override
     public boolean hasCounters() {
         return true;
     }

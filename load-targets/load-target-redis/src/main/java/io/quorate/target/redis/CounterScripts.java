@@ -3,7 +3,7 @@ package io.quorate.target.redis;
 import io.quorate.target.Target;
 
 /**
- * What a counter needs beside {@code INCR}. All three answer with one number: the new one after a change, and otherwise
+ * What counters need beside {@code INCR}, and locks beside {@code SET}. Counters answer with one number: the new one after a change, and otherwise
  * the present one, negated.
  */
 final class CounterScripts {
@@ -15,7 +15,13 @@ final class CounterScripts {
     static final String COMPARE_AND_SET = "local n = redis.call('GET', KEYS[1]) or '0' "
             + "if n == ARGV[1] then return redis.call('INCR', KEYS[1]) end return 0 - n";
 
-    private CounterScripts() {}
+    /** The usual fixed window. */
+static final String INCREMENT_IN_WINDOW = "local n = redis.call('INCR', KEYS[1]) if n == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[1]) end return n";
+
+/** A lock's value is its owner. The answer is of no interest. */
+static final String UNLOCK = "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0";
+
+private CounterScripts() {}
 
     static void report(final long answer, final Target.Completion completion) {
         completion.onCounter(Math.abs(answer), answer > 0);

@@ -51,7 +51,9 @@ final class LettuceTarget implements Target {
     private final List<Map<String, String>> facts = new ArrayList<>();
     private final List<Promise> promises = new ArrayList<>();
     private final Set<Eviction> evictions = EnumSet.of(Eviction.NONE);
-    private final List<ServerSpace> space = new ArrayList<>();
+    
+/** Our own connections to the servers that have a limit. */
+private final List<RedisTarget> limited = new ArrayList<>();
 
     /** By server, then by connection. */
     private final List<List<StatefulRedisConnection<byte[], byte[]>>> opened = new ArrayList<>();
@@ -81,13 +83,17 @@ final class LettuceTarget implements Target {
     @Override
     public void connect() throws TargetException, InterruptedException {
         for (final RedisServer server : servers) {
-            // Probe with our own client, whose errors are clearer than Lettuce's.
-            try (RedisTarget known = new RedisTarget(config, server, 1, false)) {
+            SpaceQuestion.requireRoomFor(connections, server, config);
+// Probe with our own client, whose errors are clearer than Lettuce's.
+            final RedisTarget known = new RedisTarget(config, server, 1, false);
+limited.add(known);
                 known.connect();
                 facts.add(known.facts());
                 promises.add(known.promise());
                 evictions.add(known.eviction());
-                space.addAll(known.space());
+                if (known.space().isEmpty()) {
+limited.remove(known);
+known.close();
             }
             final List<StatefulRedisConnection<byte[], byte[]>> own = new ArrayList<>();
             opened.add(own);
@@ -146,7 +152,7 @@ final class LettuceTarget implements Target {
 
     @Override
     public List<ServerSpace> space() {
-        return List.copyOf(space);
+        return limited.stream().flatMap(server -> server.space().stream()).toList();
     }
 
     @Override
@@ -177,6 +183,16 @@ final class LettuceTarget implements Target {
     }
 
     @Override
+public boolean hasLocks() {
+return servers.size() == 1;
+}
+
+@Override
+public boolean hasRateLimits() {
+return servers.size() == 1;
+}
+
+@Override
     public boolean hasTtls() {
         return true;
     }
@@ -195,6 +211,7 @@ final class LettuceTarget implements Target {
     @Override
     public void close() {
         opened.forEach(own -> own.forEach(StatefulRedisConnection::close));
-        LettuceSetup.shutDown(client, resources);
+        limited.forEach(RedisTarget::close);
+LettuceSetup.shutDown(client, resources);
     }
 }

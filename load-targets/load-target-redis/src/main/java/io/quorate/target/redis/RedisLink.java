@@ -54,6 +54,7 @@ final class RedisLink implements RedisListener {
     private volatile @Nullable RedisConnection connection;
     private volatile String cause = "it has not answered the handshake";
     private volatile boolean closed;
+private volatile boolean hasToldLimit;
     private final long firstDeadlineNs;
 
     /** Whether the server has said why it cannot be used. A retry with a shorter handshake would only hide that reason. */
@@ -99,7 +100,11 @@ final class RedisLink implements RedisListener {
         }
     }
 
-    boolean isDiallingFirst() {
+    boolean hasToldLimit() {
+return hasToldLimit;
+}
+
+boolean isDiallingFirst() {
         return !first.isDone();
     }
 
@@ -138,6 +143,7 @@ final class RedisLink implements RedisListener {
         }
         final String before = process;
         process = info.field("run_id");
+hasToldLimit = info.maxBytes() > 0;
         if (role == Role.READABLE_MEMBER) {
             made.send(new Preamble(Preamble.READONLY), 1, System.nanoTime() + limits.dialNs());
         }

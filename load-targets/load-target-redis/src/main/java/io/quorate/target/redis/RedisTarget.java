@@ -1,5 +1,6 @@
 package io.quorate.target.redis;
 
+import io.quorate.target.TargetEvents;
 import io.quorate.redis.RedisInfo;
 import io.quorate.redis.RedisLimits;
 import io.quorate.redis.RedisServer;
@@ -102,9 +103,11 @@ final class RedisTarget implements Target {
 
     private RedisInfo connect(final RedisServer to, final Role role, final List<RedisLink> links)
             throws TargetException, InterruptedException {
-        final List<RedisLink> opened = new ArrayList<>();
+        SpaceQuestion.requireRoomFor(connections, to, config);
+final List<RedisLink> opened = new ArrayList<>();
         for (int i = 0; i < connections; i++) {
-            opened.add(new RedisLink(threads, to, role, limits, config.events()).open());
+            // Only the first link reports events: the others would repeat them.
+opened.add(new RedisLink(threads, to, role, limits, i == 0 ? config.events() : TargetEvents.NONE).open());
         }
         // From now on closed with the target.
         links.addAll(opened);
@@ -167,13 +170,7 @@ final class RedisTarget implements Target {
 
     @Override
     public List<ServerSpace> space() {
-        return info == null ? List.of() : space(server, info, 1);
-    }
-
-    static List<ServerSpace> space(final RedisServer server, final RedisInfo told, final double share) {
-        return told.freeBytes().stream()
-                .mapToObj(free -> new ServerSpace(server.address(), free, told.keyCount(), share))
-                .toList();
+        return info == null ? List.of() : SpaceQuestion.ask(writers.get(0), server.address(), 1);
     }
 
     @Override
@@ -205,6 +202,16 @@ final class RedisTarget implements Target {
     }
 
     @Override
+public boolean hasLocks() {
+return true;
+}
+
+@Override
+public boolean hasRateLimits() {
+return true;
+}
+
+@Override
     public boolean hasTtls() {
         return true;
     }

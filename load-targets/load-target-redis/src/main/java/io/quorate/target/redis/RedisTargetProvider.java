@@ -20,7 +20,7 @@ public final class RedisTargetProvider implements TargetProvider {
     static final TargetOption CONNECTIONS = new TargetOption(
             "connections",
             "1",
-            "Connections to each server, 1 to 64. Operations share them, without waiting for each other.");
+            "Connections to each server, 1 to 1000. Operations share them, without waiting for each other.");
     static final TargetOption REPLICA_READS = new TargetOption(
             "replica-reads",
             "false",
@@ -39,7 +39,7 @@ public final class RedisTargetProvider implements TargetProvider {
 
     private static final String LETTUCE = "lettuce";
     static final int MAX_DB = 1 << 20;
-    static final int MAX_CONNECTIONS = 64;
+    static final int MAX_CONNECTIONS = 1_000;
 
     /** For {@link java.util.ServiceLoader}. */
     public RedisTargetProvider() {}

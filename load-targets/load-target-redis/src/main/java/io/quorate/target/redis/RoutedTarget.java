@@ -1,5 +1,6 @@
 package io.quorate.target.redis;
 
+import io.lettuce.core.cluster.SlotHash;
 import io.quorate.redis.RedisInfo;
 import io.quorate.redis.RedisServer;
 import io.quorate.redis.RedisThreads;
@@ -39,7 +40,6 @@ final class RoutedTarget implements Target, NodeReporter {
     private final AtomicInteger calls = new AtomicInteger();
     private final Map<String, String> facts = new LinkedHashMap<>();
     private final Set<Eviction> evictions = EnumSet.of(Eviction.NONE);
-    private final List<ServerSpace> space = new ArrayList<>();
     private Promise promise;
     private volatile NodeListener listener = NodeListener.NONE;
 
@@ -72,11 +72,13 @@ final class RoutedTarget implements Target, NodeReporter {
             throw new TargetException(
                     config + " has no replicas that are up: add one, or leave out replica-reads", null);
         }
-        routes.start(shards);
+        for (final Topology.Shard shard : shards) {
+SpaceQuestion.requireRoomFor(connections, shard.primary(), config);
+}
+routes.start(shards);
         for (final Topology.Shard shard : shards) {
             final RedisInfo info = routes.member(shard.primary()).awaitFirst();
             learn(shard.primary(), info);
-            space.addAll(RedisTarget.space(shard.primary(), info, 1.0 / shards.size()));
         }
         if (replicaReads) {
             for (final RedisServer replica : replicas) {
@@ -117,7 +119,8 @@ final class RoutedTarget implements Target, NodeReporter {
 
     @Override
     public List<ServerSpace> space() {
-        return List.copyOf(space);
+        return routes.shards().stream().flatMap(shard -> SpaceQuestion.ask(routes.member(shard.primary()).link(0), shard.primary().address(),
+(double) shard.slots().cardinality() / SlotHash.SLOT_COUNT).stream()).toList();
     }
 
     @Override
@@ -131,6 +134,16 @@ final class RoutedTarget implements Target, NodeReporter {
     }
 
     @Override
+public boolean hasLocks() {
+return true;
+}
+
+@Override
+public boolean hasRateLimits() {
+return true;
+}
+
+@Override
     public boolean hasTtls() {
         return true;
     }

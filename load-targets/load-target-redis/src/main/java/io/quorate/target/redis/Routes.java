@@ -36,7 +36,7 @@ final class Routes {
     private volatile @Nullable Route[] bySlot = new Route[SlotHash.SLOT_COUNT];
     private volatile boolean isRefreshRequested;
     private volatile boolean isClosed;
-    private List<Topology.Shard> shards = List.of();
+    private volatile List<Topology.Shard> shards = List.of();
 
     Routes(
             final Topology topology,
@@ -77,7 +77,11 @@ final class Routes {
         return bySlot[slot(key)];
     }
 
-    /** Begins to connect if the server is new. */
+    List<Topology.Shard> shards() {
+return shards;
+}
+
+/** Begins to connect if the server is new. */
     Member member(final RedisServer server) {
         final Member member = members.computeIfAbsent(server.address(), unused -> newMember.apply(server));
         if (isClosed) {
