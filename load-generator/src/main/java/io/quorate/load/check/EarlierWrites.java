@@ -1,5 +1,6 @@
 package io.quorate.load.check;
 
+import java.util.Set;
 import io.quorate.load.workload.ValueStamp;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,4 +29,9 @@ public final class EarlierWrites {
     private static long placeOf(final ValueStamp stamp) {
         return stamp.writeId() < 0 ? Long.MIN_VALUE - stamp.writeId() : stamp.writeId();
     }
+
+/** {@return the runs whose values were found} */
+public Set<Integer> runs() {
+return Set.copyOf(latestByRun.keySet());
+}
 }

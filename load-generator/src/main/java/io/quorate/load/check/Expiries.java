@@ -17,13 +17,6 @@ final class Expiries {
     static final int BYTES_PER_KEY = 4 * Long.BYTES + Integer.BYTES;
 
     private static final int LOCKS = 256;
-    /** The servers' clocks are not this one: a value may go early by a tenth of its TTL, but by no more than this. */
-    private static final long MAX_EARLY_MS = 1_000;
-
-    private static final int EARLY_SHARE = 10;
-    /** Servers count in whole milliseconds. */
-    private static final long ROUNDING_MS = 2;
-
     private final Object[] locks = new Object[LOCKS];
     private final long[] earliest;
     private final long[] earliestOfGroup;
@@ -44,18 +37,13 @@ final class Expiries {
 
     /** A put is about to be sent; a TTL of 0 is none. */
     void begin(final int key, final long ttlMs, final long time) {
-        final long expiry = ttlMs == 0 ? Instants.NEVER : time + shortestLifeNs(ttlMs);
+        final long expiry = ttlMs == 0 ? Instants.NEVER : time + Lifetimes.shortestNs(ttlMs);
         synchronized (locks[key % LOCKS]) {
             final boolean isFirst = pending[key]++ == 0;
             groupBegan[key] = isFirst ? time : Math.min(groupBegan[key], time);
             earliestOfGroup[key] = isFirst ? expiry : Math.min(earliestOfGroup[key], expiry);
             earliest[key] = Math.min(earliest[key], expiry);
         }
-    }
-
-    private static long shortestLifeNs(final long ttlMs) {
-        final long earlyMs = Math.min(MAX_EARLY_MS, ttlMs / EARLY_SHARE) + ROUNDING_MS;
-        return Math.min(Instants.LAST, TimeUnit.MILLISECONDS.toNanos(ttlMs - earlyMs));
     }
 
     /** A put was acknowledged, and is in effect. */

@@ -1,5 +1,6 @@
 package io.quorate.load.check;
 
+import java.util.concurrent.atomic.LongAdder;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.PlannedOperation;
@@ -47,6 +48,8 @@ public final class RegisterCheck implements OperationCheck {
     private final Register register;
     private final Findings findings;
     private final ThreadLocal<Reading> readings = ThreadLocal.withInitial(Reading::new);
+private final LongAdder unfollowed = new LongAdder();
+private volatile long longestLifeNs = Long.MAX_VALUE;
 
     /**
      * Creates a check of a load that has not begun; of {@link CheckMode#OFF} use {@link OperationCheck#NONE} instead.
@@ -119,7 +122,8 @@ public final class RegisterCheck implements OperationCheck {
     public long begin(final PlannedOperation operation, final long nowNs) {
         final long number = operation.index();
         final long time = instants.of(nowNs);
-        if (number < 0 || !operation.isChecked()) {
+        if (number < 0 || !follows(operation)) {
+unfollowed.add(operation.keyIndex() >= register.settings().keyCount() ? 1 : 0);
             return 0;
         }
         switch (operation.action()) {
@@ -128,7 +132,7 @@ public final class RegisterCheck implements OperationCheck {
             }
             case PUT -> register.beginPut(number, operation.keyIndex(), operation.ttlMs(), time);
             case DELETE -> register.beginDelete(number, operation.keyIndex(), time);
-            case RMW, MGET, CAS, INCREMENT -> throw new IllegalStateException("a step is a get, a put or a delete");
+            case RMW, MGET, CAS, INCREMENT, LOCK, LIMIT -> throw new IllegalStateException("a step is a get, a put or a delete");
         }
         return time;
     }
@@ -141,7 +145,7 @@ public final class RegisterCheck implements OperationCheck {
             final int offset,
             final int length) {
         // Only keep the value: onEnd follows on this thread, and has the end time that is needed to judge it.
-        if (operation.isChecked()) {
+        if (follows(operation)) {
             readings.get().take(operation, source, offset, length);
         }
     }
@@ -163,7 +167,7 @@ public final class RegisterCheck implements OperationCheck {
             return;
         }
         final Reading reading = readings.get();
-        if (!operation.isChecked()) {
+        if (!follows(operation)) {
             reading.version(0, 0, false);
             return;
         }
@@ -181,7 +185,33 @@ public final class RegisterCheck implements OperationCheck {
         reading.version(0, 0, false);
     }
 
-    private void endGet(
+    /** {@return how many requests were on keys beyond its settings} */
+public long unfollowed() {
+return unfollowed.sum();
+}
+
+/** A search may insert more keys than there is memory for. */
+private boolean follows(final PlannedOperation operation) {
+return operation.isChecked() && operation.keyIndex() < register.settings().keyCount();
+}
+
+/** Every put of the load has this TTL, so none of their values may be read long after it. Before the load. */
+public void allPutsExpireAfter(final long ttlMs) {
+if (register.settings().promised() && register.settings().mode().knowsOrder()) {
+longestLifeNs = Lifetimes.longestNs(ttlMs);
+}
+}
+
+/** From the acknowledgement to the read's start, so that neither a repeated set nor a pause of the generator can mislead. */
+private boolean isUnexpired(final Reading reading, final PlannedOperation get) {
+if (longestLifeNs == Long.MAX_VALUE || !reading.isStamped() || reading.stamp().run() != register.settings().run() || reading.stamp().writeId() < 0) {
+return false;
+}
+final long began = register.ring().began(get.index());
+return began != Instants.NEVER && began - reading.acknowledged() > longestLifeNs;
+}
+
+private void endGet(
             final PlannedOperation operation, final long against, final boolean isAbsent, final long nowNs) {
         final Reading reading = readings.get();
         if (!reading.isOf(operation) && !isAbsent) {
@@ -191,7 +221,8 @@ public final class RegisterCheck implements OperationCheck {
         final int key = operation.keyIndex();
         final ViolationKind kind;
         if (!isAbsent) {
-            kind = register.judgeValue(reading, key, against);
+            final ViolationKind found = register.judgeValue(reading, key, against);
+kind = found == null && isUnexpired(reading, operation) ? ViolationKind.UNEXPIRED : found;
         } else if (register.mayHaveExpired(key, against, instants.of(nowNs))) {
             kind = null;
         } else {

@@ -23,7 +23,9 @@ public enum ViolationKind {
     CORRUPT,
 
     /** The value was written to another key. */
-    MISPLACED;
+    MISPLACED,
+/** The value was read long after its TTL had ended. */
+UNEXPIRED;
 
     private final String label = name().toLowerCase(Locale.ROOT);
 

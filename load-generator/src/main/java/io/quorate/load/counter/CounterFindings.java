@@ -1,5 +1,6 @@
 package io.quorate.load.counter;
 
+import java.util.function.IntFunction;
 import io.quorate.load.workload.Workload;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ public final class CounterFindings {
 
     private static final int MAX_KEPT = 1_000;
 
-    private final Workload workload;
+    private final IntFunction<byte[]> names;
     private final Consumer<CounterViolation> sink;
     private final Map<CounterViolation.Kind, Long> counts = new EnumMap<>(CounterViolation.Kind.class);
     private final List<CounterViolation> kept = new ArrayList<>();
@@ -33,7 +34,12 @@ public final class CounterFindings {
      * @param nowNs the time from which violations are dated, until {@link #loadBegins}
      */
     public CounterFindings(final Workload workload, final Consumer<CounterViolation> sink, final long nowNs) {
-        this.workload = workload;
+        this(workload::counterKey, sink, nowNs);
+}
+
+/** Creates empty findings of locks or limits. */
+public CounterFindings(final IntFunction<byte[]> names, final Consumer<CounterViolation> sink, final long nowNs) {
+this.names = names;
         this.sink = sink;
         this.loadBeganNs = nowNs;
     }
@@ -51,7 +57,7 @@ public final class CounterFindings {
             final CounterViolation.Kind kind, final int key, final long number, final String detail, final long nowNs) {
         counts.merge(kind, 1L, Long::sum);
         if (kept.size() < MAX_KEPT) {
-            final String name = new String(workload.counterKey(key), StandardCharsets.US_ASCII);
+            final String name = new String(names.apply(key), StandardCharsets.US_ASCII);
             final CounterViolation violation = new CounterViolation(kind, name, number, detail, nowNs - loadBeganNs);
             kept.add(violation);
             sink.accept(violation);

@@ -20,11 +20,15 @@ public record CounterViolation(Kind kind, String key, long number, String detail
         /** A compare-and-set won against another number than it expected, or lost against the expected one. */
         CONDITION,
         /** In the end it has grown by less than the changes applied, or by more than those and the ones in doubt. */
-        MISCOUNTED;
+        MISCOUNTED,
+/** A lock was won while another owner had it. */
+TWO_HOLDERS,
+/** A lock or a limit was there long after its TTL had ended. */
+UNEXPIRED;
 
         /** {@return the name in tables and files} */
         public String label() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 }

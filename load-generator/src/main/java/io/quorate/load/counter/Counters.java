@@ -1,5 +1,7 @@
 package io.quorate.load.counter;
 
+import java.util.EnumSet;
+import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.counter.CounterViolation.Kind;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.workload.OperationType;
@@ -19,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * <p><b>Guarantee.</b> No false alarms, as long as nobody else changes these counters. A repeated number may be missed if
  * many other changes end in between.
  */
-public final class Counters {
+public final class Counters implements OperationCheck {
 
     /** The memory that each key takes. */
     public static final int BYTES_PER_KEY = 4 * Long.BYTES;
@@ -64,11 +66,28 @@ public final class Counters {
      * @return a check that passes those on, and all others to these counters
      */
     public OperationCheck beside(final OperationCheck plain) {
-        return new MixedCheck(this, plain);
+        return new MixedCheck(EnumSet.of(OperationType.CAS, OperationType.INCREMENT), this, plain);
     }
 
     /** Returns the number that is known before the change is sent. */
-    long beginChange(final int key) {
+    @Override
+public long begin(final PlannedOperation operation, final long nowNs) {
+return beginChange(operation.keyIndex());
+}
+
+@Override
+public void onCounter(final PlannedOperation operation, final long token, final long number, final boolean isChanged, final long nowNs) {
+onResult(operation.type(), operation.keyIndex(), token, number, isChanged, nowNs);
+}
+
+@Override
+public void onEnd(final PlannedOperation operation, final long token, final Outcome outcome, final long nowNs) {
+if (!outcome.isSuccess()) {
+onFailure(operation.keyIndex(), outcome);
+}
+}
+
+long beginChange(final int key) {
         possible.incrementAndGet(key);
         return known.get(key);
     }

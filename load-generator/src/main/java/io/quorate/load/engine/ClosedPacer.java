@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClosedPacer extends Sender {
 
-    private final LoadPlan plan;
-    private final int number;
+    private final ClosedOperations operations;
+private final boolean hasInserts;
     private final SlotPool pool;
     private final NanoClock clock;
     private final long measureNs;
@@ -27,7 +27,7 @@ final class ClosedPacer extends Sender {
     private final long share;
 
     private final Histogram lateness = Histograms.empty();
-    private final AtomicLong planned = new AtomicLong();
+    
     /** Includes the attempts that found the {@link #share} used up. */
     private final AtomicLong measured = new AtomicLong();
 
@@ -41,13 +41,13 @@ final class ClosedPacer extends Sender {
     private volatile @Nullable Throwable fault;
 
     ClosedPacer(final LoadPlan plan, final int number, final SlotPool pool, final NanoClock clock, final long startNs) {
-        this.plan = plan;
-        this.number = number;
+        this.operations = new ClosedOperations(plan, number);
+this.hasInserts = plan.workload().mix().hasInserts();
         this.pool = pool;
         this.clock = clock;
         this.measureNs = startNs + plan.warmupNs();
         this.windowEndNs = startNs + plan.totalNs();
-        this.share = plan.operations() / plan.pacers() + (number < plan.operations() % plan.pacers() ? 1 : 0);
+        this.share = LoadPlan.partOf(plan.ownOperations(), number, plan.pacers());
         this.lastSendNs = new AtomicLong(startNs);
         this.shareSentNs = startNs;
         this.isShareSent = share == 0;
@@ -87,7 +87,9 @@ final class ClosedPacer extends Sender {
 
     /** Sends the next operation in this slot; false if the load is over. */
     private boolean send(final OperationSlot slot) {
-        plan.workload().plan(number + planned.getAndIncrement() * plan.pacers(), slot.plan());
+        if (!hasInserts) {
+operations.planNext(slot.plan());
+}
         final long sendNs = clock.nanoTime();
         final boolean isMeasured = sendNs - measureNs >= 0;
         if (isOver || sendNs - windowEndNs >= 0) {
@@ -106,7 +108,12 @@ final class ClosedPacer extends Sender {
         }
         lastSendNs.setRelease(sendNs);
         countSent();
-        slot.begin(sendNs, sendNs, isMeasured);
+        if (hasInserts) {
+// Only now, so that no new key is left out.
+operations.planNextOfInserts(isMeasured, slot.plan());
+}
+final long beginNs = hasInserts ? clock.nanoTime() : sendNs;
+slot.begin(beginNs, beginNs, isMeasured);
         return true;
     }
 
@@ -123,7 +130,7 @@ final class ClosedPacer extends Sender {
 
     @Override
     long nextIndex() {
-        return number + planned.get() * plan.pacers();
+        return operations.nextIndex();
     }
 
     @Override

@@ -22,14 +22,6 @@ public interface OperationCheck {
         }
 
         @Override
-        public void onValue(
-                final PlannedOperation operation,
-                final long token,
-                final ByteBuffer source,
-                final int offset,
-                final int length) {}
-
-        @Override
         public void onEnd(
                 final PlannedOperation operation, final long token, final Outcome outcome, final long nowNs) {}
     };
@@ -51,7 +43,7 @@ public interface OperationCheck {
      * @param source holds the value, during the call only
      * @param length how many bytes it has
      */
-    void onValue(PlannedOperation operation, long token, ByteBuffer source, int offset, int length);
+    default void onValue(final PlannedOperation operation, final long token, final ByteBuffer source, final int offset, final int length) {}
 
     /**
      * A get or a write has told its version, see {@link io.quorate.target.Target.Completion#onVersion}.
@@ -88,4 +80,9 @@ public interface OperationCheck {
      * @param nowNs a time after the end
      */
     void onEnd(PlannedOperation operation, long token, Outcome outcome, long nowNs);
+
+/** A try to take a lock has its result. Returns whether to free the lock at once. */
+default boolean onLock(final PlannedOperation operation, final long token, final boolean isAcquired, final long nowNs) {
+return isAcquired;
+}
 }

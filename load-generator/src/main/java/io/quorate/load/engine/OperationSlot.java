@@ -1,5 +1,6 @@
 package io.quorate.load.engine;
 
+import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.PlannedOperation;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
@@ -103,7 +104,9 @@ final class OperationSlot implements Target.Completion {
                 case GET -> call.get(plan.key());
                 case MGET -> call.multiGet(multiGet.begin(nowNs), plan.parts());
                 case PUT -> put();
-                case DELETE -> call.delete(plan.key());
+                case DELETE -> delete();
+case LOCK -> call.lock(plan.key(), plan.owner(), plan.ttlMs());
+case LIMIT -> call.incrementInWindow(plan.key(), plan.ttlMs());
                 case CAS -> call.compareAndSet(plan.key(), token);
                 case INCREMENT -> call.increment(plan.key());
                 case RMW -> throw new IllegalStateException("a step is a get, a put or a delete");
@@ -118,7 +121,15 @@ final class OperationSlot implements Target.Completion {
         }
     }
 
-    private void put() {
+    private void delete() {
+if (plan.type() == OperationType.LOCK) {
+call.unlock(plan.key(), plan.owner());
+} else {
+call.delete(plan.key());
+}
+}
+
+private void put() {
         if (plan.ttlMs() == 0 || !hasTtls) {
             call.put(plan.key(), plan.value(), plan.valueLength());
         } else {
@@ -163,6 +174,13 @@ final class OperationSlot implements Target.Completion {
     }
 
     @Override
+public void onLock(final boolean isAcquired) {
+if (state == UNDER_WAY && pool.check().onLock(plan, token, isAcquired, pool.nanoTime())) {
+plan.unlockNext();
+}
+}
+
+@Override
     public void onDone(final Outcome outcome, final @Nullable String message) {
         if (!STATE.compareAndSet(this, UNDER_WAY, ENDING)) {
             return;

@@ -77,7 +77,14 @@ public record Failover(
         } else if (loss instanceof NotCounted unknown) {
             lines.add("acknowledged writes lost: not counted, because " + unknown.reason());
         }
-        if (failedInWarming > 0) {
+        lines.addAll(outageLines());
+return lines;
+}
+
+/** {@return those about outages and commands} */
+public List<String> outageLines() {
+final List<String> lines = new ArrayList<>();
+if (failedInWarming > 0) {
             lines.add(String.format(
                     Locale.ROOT, "outage in the warming, before the load: operations failed (%,d)", failedInWarming));
         }

@@ -1,5 +1,8 @@
 package io.quorate.load.html;
 
+import java.util.stream.Stream;
+import io.quorate.load.verdict.SavedVerdict;
+import java.util.List;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -40,24 +43,24 @@ final class Consistency {
      */
     static void add(final JsonObject run, final JsonObject data) {
         final JsonObject check = run.get("check") instanceof JsonObject found ? found : null;
-        final JsonObject counters = Members.object(run, CounterText.MEMBER);
+        
         final JsonArray facts = new JsonArray();
         long violations = 0;
         if (check != null) {
             facts.addAll(labelled(check, ""));
             violations += violationsOf(check);
         }
-        final boolean hasCheckedCounters = counters.has(VIOLATIONS);
-        if (hasCheckedCounters) {
-            facts.addAll(labelled(counters, "counters: "));
-            violations += violationsOf(counters);
-        }
-        if (check != null || hasCheckedCounters) {
+        final List<String> others = Stream.concat(Stream.of(CounterText.MEMBER), SavedVerdict.EXPIRING.stream()).filter(name -> Members.object(run, name).has(VIOLATIONS)).toList();
+for (final String name : others) {
+facts.addAll(labelled(Members.object(run, name), name + ": "));
+violations += violationsOf(Members.object(run, name));
+}
+        if (check != null || !others.isEmpty()) {
             final JsonObject consistency = new JsonObject();
             consistency.addProperty(VIOLATIONS, violations);
             consistency.add("facts", facts);
             final Number reads = check == null ? null : Members.number(check, "reads");
-            if (!hasCheckedCounters && reads != null && reads.longValue() == 0) {
+            if (others.isEmpty() && reads != null && reads.longValue() == 0) {
                 consistency.addProperty("isEmpty", true);
             }
             data.add("consistency", consistency);

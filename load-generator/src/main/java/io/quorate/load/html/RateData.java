@@ -1,5 +1,6 @@
 package io.quorate.load.html;
 
+import java.util.stream.Collectors;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.quorate.load.recorded.Members;
@@ -48,8 +49,12 @@ final class RateData {
             addLimits(folders.get(i), one, limits);
             all.add(one);
         }
-        final JsonObject data = new JsonObject();
-        data.addProperty("title", "Latency against rate: " + String.join(", ", names));
+        final Set<Boolean> areClosed = all.asList().stream().map(one -> Members.isTrue(one.getAsJsonObject(), "closed")).collect(Collectors.toSet());
+if (areClosed.size() > 1) {
+throw new IOException("sweeps of closed loops and of rates cannot share a chart: report on each kind by itself");
+}
+final JsonObject data = new JsonObject();
+        data.addProperty("title", (areClosed.contains(true) ? "Throughput against concurrency: " : "Latency against rate: ") + String.join(", ", names));
         data.add("sweeps", all);
         data.add("limitsNs", limits);
         return data;
@@ -71,6 +76,7 @@ final class RateData {
                     + " was killed or is still running: its loads so far are in probes.csv");
         }
         json.addProperty("kind", kind);
+json.addProperty("closed", Members.objects(json, "loads").stream().anyMatch(load -> load.has("inFlight")));
         json.add("config", MemberText.pairs(Members.object(json, "config")));
         json.remove("environment");
         return json;

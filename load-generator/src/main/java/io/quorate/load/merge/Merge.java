@@ -256,7 +256,8 @@ public final class Merge {
         reasons().forEach(reason -> lines.add("  " + reason));
         lines.addAll(Warmth.lines(MergedJson.signsOfWarmingUp(shards)));
         lines.addAll(MergedFailover.lines(shards, !verdict.result().notChecked().isEmpty()));
-        lines.addAll(MergedCheck.lines(shards));
+        lines.addAll(MergedJson.remarks(shards));
+lines.addAll(MergedCheck.lines(shards));
         lines.addAll(ObjectiveText.lines(judged));
         lines.addAll(verdict.result().lines());
         lines.add("run folder: " + folder + ", exit code " + exitCode());

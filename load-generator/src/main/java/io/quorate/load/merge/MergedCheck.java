@@ -1,5 +1,8 @@
 package io.quorate.load.merge;
 
+import java.util.Map;
+import io.quorate.load.verdict.SavedVerdict;
+import java.util.LinkedHashMap;
 import com.google.gson.JsonObject;
 import io.quorate.load.recorded.Members;
 import io.quorate.load.report.CheckText;
@@ -38,13 +41,21 @@ final class MergedCheck {
         if (!check.isEmpty()) {
             lines.add(CheckText.line(Members.text(check, MODE), count(check, READS), count(check, VIOLATIONS)));
         }
-        final JsonObject counters = MergedJson.counters(shards);
+        final JsonObject counters = MergedJson.sumOf(shards, CounterText.MEMBER);
         if (counters.has(VIOLATIONS)) {
             lines.add(CounterText.line(
                     count(counters, "applied"), count(counters, "inDoubt"), count(counters, VIOLATIONS)));
         }
 
-        return lines;
+        for (final String name : SavedVerdict.EXPIRING) {
+final JsonObject sums = MergedJson.sumOf(shards, name);
+final Map<String, Long> counts = new LinkedHashMap<>();
+sums.keySet().forEach(member -> counts.put(member, count(sums, member)));
+if (counts.remove(VIOLATIONS) != null) {
+lines.add(CounterText.line(name, counts, count(sums, VIOLATIONS)));
+}
+}
+return lines;
     }
 
     static long count(final JsonObject parent, final String name) {

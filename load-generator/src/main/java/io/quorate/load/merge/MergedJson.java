@@ -1,5 +1,7 @@
 package io.quorate.load.merge;
 
+import io.quorate.load.verdict.SavedVerdict;
+import java.util.function.Function;
 import static java.util.Comparator.naturalOrder;
 
 import com.google.gson.JsonElement;
@@ -82,9 +84,7 @@ final class MergedJson {
         }
         run.put("load", load(shards));
         run.put("operations", RunJson.operations(operations, measuredNs(shards)));
-        final Map<String, Object> tags = new LinkedHashMap<>();
-        totals.forEach((tag, times) -> tags.put(tag, RunJson.times(times)));
-        run.put("tags", tags);
+        run.put("tags", RunJson.tags(totals));
         for (final String member : OF_WHOLE_LOAD) {
             shards.stream()
                     .map(shard -> Members.object(shard.json(), member))
@@ -104,18 +104,15 @@ final class MergedJson {
         }
         run.put(
                 Gap.MEMBER,
-                verdict.result().notChecked().stream().map(Gap::members).toList());
-        final JsonObject counters = counters(shards);
-        if (!counters.isEmpty()) {
-            run.put(CounterText.MEMBER, counters);
-        }
+                Gap.membersOf(verdict.result().notChecked()));
+        Stream.concat(Stream.of(CounterText.MEMBER), SavedVerdict.EXPIRING.stream()).filter(name -> !sumOf(shards, name).isEmpty()).forEach(name -> run.put(name, sumOf(shards, name)));
+run.put(SavedVerdict.REMARKS, remarks(shards));
+shards.stream().filter(shard -> shard.json().has(SavedVerdict.NO_SPACE)).findFirst().ifPresent(shard -> run.put(SavedVerdict.NO_SPACE, shard.json().get(SavedVerdict.NO_SPACE)));
         final JsonObject failover = MergedFailover.of(shards);
         if (!failover.isEmpty()) {
             run.put(Failover.MEMBER, failover);
         }
-        final JsonObject client = new JsonObject();
-        shards.forEach(shard -> Sums.addNumbers(client, Members.object(shard.json(), "client")));
-        run.put("client", client);
+        run.put("client", sumOf(shards, "client"));
         run.put(Shard.LIST, shards.stream().map(MergedJson::shard).toList());
         run.put("files", files);
         run.put(
@@ -124,24 +121,24 @@ final class MergedJson {
         return JsonText.of(run);
     }
 
-    /** The sums of the shards' numbers about their counters; empty if the mix has none. */
-    static JsonObject counters(final Collection<Shard> shards) {
+    static List<String> remarks(final Collection<Shard> shards) {
+return named(shards, SavedVerdict::remarksOf);
+}
+
+private static List<String> named(final Collection<Shard> shards, final Function<JsonObject, List<String>> lines) {
+return shards.stream().flatMap(shard -> lines.apply(shard.json()).stream().map(line -> shard.name() + ": " + line)).toList();
+}
+
+/** The sums of the shards' numbers in one member; empty if none has it. */
+static JsonObject sumOf(final Collection<Shard> shards, final String member) {
         final JsonObject sums = new JsonObject();
-        shards.forEach(shard -> Sums.addNumbers(sums, Members.object(shard.json(), CounterText.MEMBER)));
+        shards.forEach(shard -> Sums.addNumbers(sums, Members.object(shard.json(), member)));
         return sums;
     }
 
     /** What shows that shards were still warming up, each with its shard. */
     static List<String> signsOfWarmingUp(final Collection<Shard> shards) {
-        final List<String> signs = new ArrayList<>();
-        for (final Shard shard : shards) {
-            for (final JsonElement sign : Members.array(Members.object(shard.json(), Warmth.MEMBER), Warmth.SIGNS)) {
-                if (sign.isJsonPrimitive()) {
-                    signs.add(shard.name() + ": " + sign.getAsString());
-                }
-            }
-        }
-        return signs;
+        return named(shards, Warmth::signsIn);
     }
 
     /** How long load was measured: that of the longest shard, or if they began apart, while any did. So rates add up only where they overlap. */

@@ -92,6 +92,16 @@ final class PluginTarget implements Target, NodeReporter {
     }
 
     @Override
+public boolean hasLocks() {
+return target.hasLocks();
+}
+
+@Override
+public boolean hasRateLimits() {
+return target.hasRateLimits();
+}
+
+@Override
     public boolean hasTtls() {
         return target.hasTtls();
     }

@@ -53,4 +53,9 @@ public final class Members {
     public static boolean isTrue(final JsonObject parent, final String name) {
         return parent.get(name) instanceof JsonPrimitive member && member.isBoolean() && member.getAsBoolean();
     }
+
+/** The items of an array that are strings, without what could steer a terminal. */
+public static List<String> texts(final JsonObject parent, final String name) {
+return array(parent, name).asList().stream().filter(JsonPrimitive.class::isInstance).map(item -> item.getAsString().replaceAll("\\p{Cc}", "?")).toList();
+}
 }

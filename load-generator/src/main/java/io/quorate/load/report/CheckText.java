@@ -114,7 +114,9 @@ public final class CheckText {
         if (violation.ackNs() != Violation.NONE) {
             text.append(", acknowledged by ").append(seconds(violation.ackNs())).append(" s");
         }
-        if (violation.newerNs() != Violation.NONE) {
+        if (violation.kind() == ViolationKind.UNEXPIRED) {
+text.append(", long after its TTL had ended");
+} else if (violation.newerNs() != Violation.NONE) {
             text.append(", although a newer write in effect had started at ")
                     .append(seconds(violation.newerNs()))
                     .append(" s");

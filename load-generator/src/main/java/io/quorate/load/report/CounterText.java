@@ -1,5 +1,7 @@
 package io.quorate.load.report;
 
+import io.quorate.load.counter.ExpiringCheck;
+import java.util.TreeMap;
 import io.quorate.load.counter.CounterFindings;
 import io.quorate.load.counter.CounterViolation;
 import io.quorate.load.counter.Counters;
@@ -76,17 +78,49 @@ public final class CounterText {
 
     /** Formats the check as text. */
     public static List<String> checkLines(final Counters.Changes changes, final CounterFindings findings) {
+return withExamples(line(changes.applied(), changes.inDoubt(), findings.count()), findings);
+}
+
+/** Formats the check of locks or limits as text. */
+public static List<String> checkLines(final ExpiringCheck check) {
+return withExamples(line(check.name(), check.counts(), check.findings().count()), check.findings());
+}
+
+/** {@return the first line of that check, of one run or of all its shards} */
+public static String line(final String name, final Map<String, Long> counts, final long violations) {
+return "check " + name + ": " + counts.entrySet().stream().map(count -> String.format(Locale.ROOT, "%,d %s, ", count.getValue(), count.getKey())).collect(Collectors.joining()) + textOf(violations);
+}
+
+/** Formats that check as JSON. */
+public static Map<String, Object> checkMembers(final ExpiringCheck check) {
+return withFindings(check.counts(), check.findings());
+}
+
+private static Map<String, Object> withFindings(final Map<String, Long> counts, final CounterFindings findings) {
+final Map<String, Object> byKind = new LinkedHashMap<>();
+findings.counts().forEach((kind, count) -> byKind.put(kind.label(), count));
+final Map<String, Object> all = new LinkedHashMap<>(counts);
+all.put("violations", findings.count());
+all.put("kinds", byKind);
+return all;
+}
+
+private static String textOf(final long count) {
+return count == 0 ? "no violations" : String.format(Locale.ROOT, "%,d VIOLATIONS", count);
+}
+
+private static List<String> withExamples(final String first, final CounterFindings findings) {
         final String kinds = findings.counts().entrySet().stream()
                 .map(kind -> String.format(
                         Locale.ROOT, "%,d %s", kind.getValue(), kind.getKey().label()))
                 .collect(Collectors.joining(", "));
         final List<String> lines = new ArrayList<>();
-        lines.add(line(changes.applied(), changes.inDoubt(), findings.count()) + (kinds.isEmpty() ? "" : ": " + kinds));
+        lines.add(first + (kinds.isEmpty() ? "" : ": " + kinds));
         findings.first().stream().limit(EXAMPLES).map(CounterText::line).forEach(lines::add);
         if (findings.count() > EXAMPLES) {
             lines.add("  more in " + ViolationLog.FILE);
         }
-        if (findings.count() > 0) {
+        if (findings.counts().keySet().stream().anyMatch(kind -> kind != CounterViolation.Kind.TWO_HOLDERS)) {
             lines.add(
                     "  a counter does not name its writer: if another load ran at the same time, give each its own --key-prefix");
         }
@@ -106,16 +140,15 @@ public final class CounterText {
                 "check counters: %,d changes applied, %,d in doubt, %s",
                 applied,
                 inDoubt,
-                violations == 0 ? "no violations" : String.format(Locale.ROOT, "%,d VIOLATIONS", violations));
+                textOf(violations));
     }
 
     private static String line(final CounterViolation violation) {
         return String.format(
                 Locale.ROOT,
-                "  %s: %s returned %d at %.6f s, but %s",
+                "  %s: %s %s at %.6f s, but %s",
                 violation.kind().label(),
-                violation.key(),
-                violation.number(),
+                violation.key(), violation.kind() == CounterViolation.Kind.TWO_HOLDERS ? "was won" : violation.kind() == CounterViolation.Kind.UNEXPIRED ? "was there" : "returned " + violation.number(),
                 violation.endedNs() / NS_PER_S,
                 violation.detail());
     }
@@ -127,13 +160,7 @@ public final class CounterText {
      */
     public static Map<String, Object> checkMembers(
             final Counters.Changes changes, final CounterFindings findings, final @Nullable String unread) {
-        final Map<String, Object> kinds = new LinkedHashMap<>();
-        findings.counts().forEach((kind, count) -> kinds.put(kind.label(), count));
-        final Map<String, Object> members = new LinkedHashMap<>();
-        members.put("applied", changes.applied());
-        members.put("inDoubt", changes.inDoubt());
-        members.put("violations", findings.count());
-        members.put("kinds", kinds);
+        final Map<String, Object> members = withFindings(new TreeMap<>(Map.of("applied", changes.applied(), "inDoubt", changes.inDoubt())), findings);
         if (unread != null) {
             members.put("unread", unread);
         }

@@ -53,18 +53,17 @@ public final class RunJson {
             final Map<String, Object> client,
             final Map<String, Object> more) {
         final Map<String, Object> run =
-                facts.members(SCHEMA, summary.result().interrupted() ? "interrupted" : "finished", startedAt);
-        run.put("endedAt", endedAt.toString());
+                facts.ofEnded(SCHEMA, summary.result().interrupted(), startedAt, endedAt);
         run.put("verdict", verdict(summary.verdict(), exitCode));
         run.put("load", load(summary));
         run.put("operations", operations(summary.operations(), summary.result().measuredNs()));
-        final Map<String, Object> tags = new LinkedHashMap<>();
+        final Map<String, Histogram> tags = new LinkedHashMap<>();
         recorded.forEach(one -> one.forEachTotal(times -> {
             if (times.getTotalCount() > 0) {
-                tags.put(times.getTag(), times(times));
+                tags.put(times.getTag(), times);
             }
         }));
-        run.put("tags", tags);
+        run.put("tags", tags(tags));
         run.put("client", client);
         run.putAll(more);
         return JsonText.of(run);
@@ -166,4 +165,11 @@ public final class RunJson {
     private static String memberName(final double percentile) {
         return SummaryTable.percentileName(percentile).replace(".", "").toLowerCase(Locale.ROOT) + "Ns";
     }
+
+/** {@return the member {@code tags}} */
+public static Map<String, Object> tags(final Map<String, Histogram> totals) {
+final Map<String, Object> members = new LinkedHashMap<>();
+totals.forEach((tag, total) -> members.put(tag, times(total)));
+return members;
+}
 }

@@ -117,4 +117,9 @@ public record RunSummary(
                 .with(Trouble.ABORTED, result.aborted())
                 .holdingUpTo(isSound ? LoadVerdict.ALL_TIMES : timesHoldUpTo().orElse(0));
     }
+
+/** {@return the number of operations that were never sent, or did not end} */
+public long unanswered() {
+return result.offered() - result.sent() + unfinished();
+}
 }

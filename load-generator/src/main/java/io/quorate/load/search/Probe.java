@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param early whether it was stopped, and why
  * @param invalid why it is {@link Verdict#INVALID}, else null
  * @param timesHoldUpTo as in {@link LoadVerdict}
+ * @param inFlight of a closed loop, whose rate is what it achieved; 0 for an open one
  */
 public record Probe(
         Kind kind,
-        double rate,
+        double rate, int inFlight,
         Observed observed,
         List<ObjectiveResult> results,
         Verdict verdict,
@@ -68,15 +69,20 @@ public record Probe(
     public LoadVerdict result() {
         return LoadVerdict.CLEAN
                 .withOperations(ResponseTimes.unanswered(observed, null), ObjectiveResult.met(results))
-                .with(Trouble.OVERLOAD, early == Early.QUEUE)
+                .with(Trouble.OVERLOAD, early == Early.QUEUE && verdict != Verdict.INVALID)
                 .with(Trouble.INVALID_TIMES, verdict == Verdict.INVALID)
                 .holdingUpTo(timesHoldUpTo);
     }
 
-    static LoadVerdict resultOf(final List<Probe> probes) {
+    /** {@return the same results, as those of a closed loop} */
+Probe ofClosedLoop(final int count) {
+return new Probe(kind, ResponseTimes.throughput(observed, null), count, observed, results, verdict, early, invalid, timesHoldUpTo);
+}
+
+static LoadVerdict resultOf(final List<Probe> probes) {
         return probes.stream()
                 .map(Probe::result)
                 .reduce(LoadVerdict.CLEAN, LoadVerdict::plus)
-                .withGaps(List.of(new Gap("reads and writes", "only quorate run checks values")));
+                ;
     }
 }

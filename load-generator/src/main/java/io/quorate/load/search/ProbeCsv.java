@@ -12,6 +12,9 @@ public final class ProbeCsv {
     public static final String HEADER =
             "kind,rate_per_s,seconds,achieved_per_s,due,unanswered,p50_ms,p99_ms,p999_ms,verdict,early";
 
+/** The same for closed loops, whose times are service times. */
+public static final String CLOSED_HEADER = HEADER + ",in_flight";
+
     private static final double NS_PER_MS = 1e6;
     static final double P50 = 50;
     static final double P99 = 99;
@@ -39,7 +42,7 @@ public final class ProbeCsv {
                 ms(observed, P99),
                 ms(observed, P999),
                 lower(probe.verdict()),
-                lower(probe.early()));
+                lower(probe.early())) + (probe.inFlight() > 0 ? "," + probe.inFlight() : "");
     }
 
     static String lower(final Enum<?> value) {

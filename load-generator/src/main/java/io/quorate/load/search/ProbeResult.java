@@ -1,5 +1,6 @@
 package io.quorate.load.search;
 
+import io.quorate.load.health.Stalls;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.verdict.LoadVerdict;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ public record ProbeResult(
         @Nullable String invalid,
         @Nullable String doubt,
         boolean interrupted,
-        int timesHoldUpTo) {
+        int timesHoldUpTo, Stalls stalls) {
 
     /**
      * Creates the result of a load without doubts about the generator.
@@ -28,6 +29,6 @@ public record ProbeResult(
      * @param interrupted whether someone stopped it who does not want another one
      */
     public ProbeResult(final Observed observed, final @Nullable String invalid, final boolean interrupted) {
-        this(observed, invalid, null, interrupted, LoadVerdict.ALL_TIMES);
+        this(observed, invalid, null, interrupted, LoadVerdict.ALL_TIMES, Stalls.UNKNOWN);
     }
 }

@@ -30,4 +30,9 @@ public interface Prober {
      * @throws InterruptedException if the thread is interrupted
      */
     long settle(double rate, Duration measure) throws InterruptedException;
+
+/** {@return by how much the machine's noise may have raised the median of the last light load} */
+default long noiseNs() {
+return 0;
+}
 }

@@ -53,14 +53,11 @@ public final class SearchJson {
             final Map<String, ? extends @Nullable Object> outcome,
             final List<Probe> probes,
             final LoadVerdict verdict) {
-        final String state = INTERRUPTED.equals(outcome.get(END)) ? INTERRUPTED : "finished";
-        final Map<String, @Nullable Object> members =
-                new LinkedHashMap<>(facts.members(schema(command), state, startedAt));
-        members.put("endedAt", endedAt.toString());
+        final Map<String, @Nullable Object> members = new LinkedHashMap<>(facts.ofEnded(schema(command), INTERRUPTED.equals(outcome.get(END)), startedAt, endedAt));
         members.putAll(outcome);
         members.put("loads", probes.stream().map(SearchJson::members).toList());
         members.put("findings", verdict.findings());
-        members.put(Gap.MEMBER, verdict.notChecked().stream().map(Gap::members).toList());
+        members.put(Gap.MEMBER, Gap.membersOf(verdict.notChecked()));
         members.put("exitCode", verdict.exitCode());
         return JsonText.of(members);
     }
@@ -102,7 +99,10 @@ public final class SearchJson {
         final Map<String, @Nullable Object> members = new LinkedHashMap<>();
         members.put("kind", ProbeCsv.lower(probe.kind()));
         members.put("ratePerSecond", probe.rate());
-        members.put("seconds", observed.seconds());
+        if (probe.inFlight() > 0) {
+members.put("inFlight", probe.inFlight());
+}
+members.put("seconds", observed.seconds());
         members.put("achievedPerSecond", ResponseTimes.throughput(observed, null));
         members.put("due", ResponseTimes.total(observed, null));
         members.put("unanswered", ResponseTimes.unanswered(observed, null));

@@ -17,11 +17,19 @@ public final class SweepText {
 
     /** {@return the table's header line} */
     public static String header() {
+return header("rate");
+}
+
+/** {@return the lines above the table of closed loops} */
+public static List<String> closedHeader() {
+return List.of("CLOSED LOOPS: these are service times, which hide stalls; use --rates for response times", header("in flight"));
+}
+
+private static String header(final String first) {
         return String.format(
                 Locale.ROOT,
                 "%11s  %11s  %9s  %9s  %9s  %9s  %s",
-                "rate",
-                "achieved",
+                first, "achieved",
                 "p50 ms",
                 "p99 ms",
                 "p99.9 ms",
@@ -44,7 +52,7 @@ public final class SweepText {
         return String.format(
                 Locale.ROOT,
                 "%11s  %11s  %9s  %9s  %9s  %9s  %s",
-                SearchText.rate(probe.rate()),
+                probe.inFlight() > 0 ? probe.inFlight() : SearchText.rate(probe.rate()),
                 SearchText.rate(ResponseTimes.throughput(observed, null)),
                 times.get(0),
                 times.get(1),

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends a load through the callback API of a Quorate client.
  *
- * <p><b>Threads.</b> Thread-safe after {@link #connect}. <b>Allocation.</b> None of its own, except for failures and counters.
+ * <p><b>Threads.</b> Thread-safe after {@link #connect}. <b>Allocation.</b> None of its own, except for failures and atomic keys.
  */
 public final class QuorateTarget implements Target, ReplicaView {
 
@@ -96,6 +96,7 @@ public final class QuorateTarget implements Target, ReplicaView {
     private final ReplicaEvents replicas;
     private final ClientListener listener;
     private @Nullable QuorateClient client;
+private boolean hasAtomicValues;
 
     /**
      * Prepares to put a cluster under load.
@@ -140,7 +141,7 @@ public final class QuorateTarget implements Target, ReplicaView {
 
     @Override
     public Promise promise() {
-        return promise;
+        return hasAtomicValues ? Promise.LINEARIZABLE : promise;
     }
 
     @Override
@@ -165,14 +166,34 @@ public final class QuorateTarget implements Target, ReplicaView {
         return true;
     }
 
-    @Override
+    /** Keeps all values in atomic keys, since only those can expire. Call it before {@link #connect}. */
+public void useAtomicValues() {
+hasAtomicValues = true;
+}
+
+@Override
+public boolean hasLocks() {
+return true;
+}
+
+@Override
+public boolean hasRateLimits() {
+return true;
+}
+
+@Override
+public boolean hasTtls() {
+return hasAtomicValues;
+}
+
+@Override
     public boolean hasMultiGets() {
         return true;
     }
 
     @Override
     public Call newCall(final Completion completion) {
-        return new QuorateCall(client(), new AtomicCounterCall(client().atomic().async(), completion), completion);
+        return hasAtomicValues ? new AtomicKeysCall(client().atomic().async(), completion) : new QuorateCall(client(), completion);
     }
 
     @Override
@@ -222,17 +243,16 @@ public final class QuorateTarget implements Target, ReplicaView {
         return cluster.casualties();
     }
 
-    /** One operation after the other. */
-    private static final class QuorateCall implements Call, OperationCallback {
+    /** Keeps the values in plain keys. */
+private static final class QuorateCall extends AtomicKeysCall implements OperationCallback {
 
         private final CallbackQuorateClient client;
-        private final AtomicCounterCall counter;
         private final Completion completion;
         private final MultiGetCall multiGet;
         private boolean isGet;
 
-        QuorateCall(final QuorateClient client, final AtomicCounterCall counter, final Completion completion) {
-            this.counter = counter;
+        QuorateCall(final QuorateClient client,  final Completion completion) {
+            super(client.atomic().async(), completion);
             this.client = client.callbacks();
             this.completion = completion;
             this.multiGet = new MultiGetCall(client.async(), OPTIONS, completion);
@@ -259,26 +279,6 @@ public final class QuorateTarget implements Target, ReplicaView {
         @Override
         public void multiGet(final byte[][] keys, final int count) {
             multiGet.begin(keys, count);
-        }
-
-        @Override
-        public void deleteCounter(final byte[] key) {
-            counter.delete(key);
-        }
-
-        @Override
-        public void getCounter(final byte[] key) {
-            counter.get(key);
-        }
-
-        @Override
-        public void compareAndSet(final byte[] key, final long expected) {
-            counter.compareAndSet(key, expected);
-        }
-
-        @Override
-        public void increment(final byte[] key) {
-            counter.increment(key);
         }
 
         @Override

@@ -23,7 +23,9 @@ public enum Trouble {
     OVERLOAD(ExitCode.FAILED, "the target fell behind"),
     /** The generator could not hold the rate. */
     INVALID_TIMES(ExitCode.RATE_NOT_HELD, "the times are not valid"),
-    /** By Ctrl-C. */
+    /** The load was stopped to protect other keys. */
+NO_SPACE(ExitCode.FAILED, "stopped before a server was full"),
+/** By Ctrl-C. */
     INTERRUPTED(ExitCode.INTERRUPTED, "ended early"),
     /** By the in-flight cap. */
     ABORTED(ExitCode.FAILED, "ended early"),

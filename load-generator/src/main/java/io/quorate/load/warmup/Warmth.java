@@ -1,5 +1,7 @@
 package io.quorate.load.warmup;
 
+import com.google.gson.JsonObject;
+import io.quorate.load.recorded.Members;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,4 +48,9 @@ public record Warmth(@Nullable Warmed warmed, double compilingShare, double gain
         members.put(SIGNS, signs);
         return members;
     }
+
+/** {@return the signs that a saved run has} */
+public static List<String> signsIn(final JsonObject run) {
+return Members.texts(Members.object(run, MEMBER), SIGNS);
+}
 }

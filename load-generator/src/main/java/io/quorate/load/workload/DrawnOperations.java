@@ -42,11 +42,6 @@ final class DrawnOperations implements Operations {
     @Override
     public void plan(final PlannedOperation into) {
         workload.plan(index, into);
-        for (int i = 0; i < into.parts(); i++) {
-            if (Workload.owner(into.part(i).keyIndex(), shards) != shard) {
-                // Only the shard that owns a key knows its writes, and can check a read of it.
-                into.part(i).leaveUnchecked();
-            }
-        }
+        into.leaveOthersPartsUnchecked(shard, shards);
     }
 }

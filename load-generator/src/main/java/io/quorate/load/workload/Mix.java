@@ -104,7 +104,7 @@ public final class Mix {
         }
         throw malformed(
                 text,
-                "there is no operation \"" + label + "\": use get, put, insert, delete, rmw, mget, cas or increment");
+                "there is no operation \"" + label + "\": use get, put, insert, delete, rmw, mget, cas, increment, lock or limit");
     }
 
     private static int weight(final String text, final String label, final String digits) {
@@ -182,7 +182,7 @@ public final class Mix {
 
     /** {@return whether some operations work on plain keys} */
     public boolean hasPlainKeys() {
-        return !included().stream().allMatch(OperationType::isOnCounter);
+        return included().stream().anyMatch(OperationType::isOnValue);
     }
 
     /** {@return the operation types that have a share} */

@@ -21,10 +21,14 @@ public enum OperationType {
     /** Adds 1 to a counter. */
     INCREMENT,
     /** Reads several keys as one operation. */
-    MGET;
+    MGET,
+/** Tries to take a lock, and frees it if it has won. */
+LOCK,
+/** Adds 1 to a counter that expires, as a rate limit does. */
+LIMIT;
 
     /** How many types there are. */
-    public static final int COUNT = 7;
+    public static final int COUNT = 9;
 
     private final String label = name().toLowerCase(Locale.ROOT);
 
@@ -52,4 +56,9 @@ public enum OperationType {
     public boolean isOnCounter() {
         return this == CAS || this == INCREMENT;
     }
+
+/** {@return whether it reads or writes the values of the load} */
+public boolean isOnValue() {
+return !isOnCounter() && this != LOCK && this != LIMIT;
+}
 }

@@ -1,5 +1,6 @@
 package io.quorate.load.workload;
 
+import org.jspecify.annotations.Nullable;
 import io.quorate.load.trace.TraceKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,6 +33,11 @@ public final class PlannedOperation {
     private int keyIndex;
     private int valueLength;
     private long ttlMs;
+private long owner;
+
+/** What follows the present request, or null. */
+private @Nullable OperationType next;
+
     private int partCount;
 
     PlannedOperation(final int keyBytes, final int valueBytes) {
@@ -50,13 +56,35 @@ public final class PlannedOperation {
         draw = newDraw;
         type = newType;
         action = newType == OperationType.RMW ? OperationType.GET : newType;
-        keyIndex = newKeyIndex;
+        next = newType == OperationType.RMW ? OperationType.PUT : null;
+keyIndex = newKeyIndex;
         valueLength = newValueLength;
         ttlMs = 0;
         partCount = 0;
     }
 
-    void expireAfter(final long newTtlMs) {
+    void renumber(final long newIndex) {
+index = newIndex;
+for (int i = 0; i < partCount; i++) {
+part(i).renumber(newIndex);
+}
+}
+
+void ownBy(final long newOwner) {
+owner = newOwner;
+}
+
+/** {@return the number by which a lock knows its holder} */
+public long owner() {
+return owner;
+}
+
+/** Makes the next step free the lock that it has won. */
+public void unlockNext() {
+next = OperationType.DELETE;
+}
+
+void expireAfter(final long newTtlMs) {
         ttlMs = newTtlMs;
     }
 
@@ -90,9 +118,20 @@ public final class PlannedOperation {
         value = newValue;
     }
 
+
     void leaveUnchecked() {
         keyIndex = UNCHECKED;
     }
+
+
+/** Only the shard that owns a key knows its writes, and can check a read of it. */
+public void leaveOthersPartsUnchecked(final int shard, final int shards) {
+for (int i = 0; i < partCount; i++) {
+if (Workload.owner(part(i).keyIndex(), shards) != shard) {
+part(i).leaveUnchecked();
+}
+}
+}
 
     /** Which of the seed's random numbers are its own. */
     long draw() {
@@ -120,15 +159,16 @@ public final class PlannedOperation {
     }
 
     /**
-     * Moves from the get of a read-modify-write to its put.
+     * Moves from the get of a read-modify-write to its put, or from a lock to its delete.
      *
      * @return false if the operation has no further step
      */
     public boolean nextStep() {
-        if (type != OperationType.RMW || action == OperationType.PUT) {
+        if (next == null) {
             return false;
         }
-        action = OperationType.PUT;
+        action = next;
+next = null;
         return true;
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.load.workload;
 
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param valueSizes how long the values are; null if the workload leaves that open
  */
 public record Preset(
-        String name, Mix mix, KeyChoice keyChoice, @Nullable ValueSizes valueSizes) {
+        String name, Mix mix, KeyChoice keyChoice, @Nullable ValueSizes valueSizes, @Nullable Duration ttl) {
     /** Ten fields of 100 bytes. */
     private static final ValueSizes YCSB_RECORD = ValueSizes.fixed(1_000);
 
@@ -28,7 +29,10 @@ public record Preset(
             ycsb("ycsb-d", "get=95,insert=5", "latest:0.99"),
             ycsb("ycsb-f", "get=50,rmw=50", "ycsb-zipf"),
             new Preset("read", Mix.parse("get=100"), KeyChoice.UNIFORM),
-            new Preset("write", Mix.parse("put=100"), KeyChoice.UNIFORM));
+            new Preset("write", Mix.parse("put=100"), KeyChoice.UNIFORM),
+new Preset("sessions", Mix.parse("get=80,put=20"), KeyChoice.UNIFORM, ValueSizes.fixed(1_000), Duration.ofMinutes(30)),
+new Preset("rate-limits", Mix.parse("limit=100"), KeyChoice.parse("zipf:0.99")),
+new Preset("locks", Mix.parse("lock=100"), KeyChoice.UNIFORM));
 
     /**
      * Creates a workload that leaves the size of values open.
@@ -37,11 +41,11 @@ public record Preset(
      * @param keyChoice which keys they are about
      */
     public Preset(final String name, final Mix mix, final KeyChoice keyChoice) {
-        this(name, mix, keyChoice, null);
+        this(name, mix, keyChoice, null, null);
     }
 
     private static Preset ycsb(final String name, final String mix, final String keys) {
-        return new Preset(name, Mix.parse(mix), KeyChoice.parse(keys), YCSB_RECORD);
+        return new Preset(name, Mix.parse(mix), KeyChoice.parse(keys), YCSB_RECORD, null);
     }
 
     /**
@@ -68,7 +72,7 @@ public record Preset(
     }
 
     /**
-     * {@return whether a text is meant for {@link #parse}, whatever files there are}
+     * {@return whether a text is meant for {@link #parse}}
      *
      * @param text the value of an option
      */
@@ -76,7 +80,17 @@ public record Preset(
         return text.startsWith(MIX) || ALL.stream().anyMatch(preset -> preset.name.equals(text));
     }
 
-    private static String names() {
+    /** {@return whether a file of that name comes first, as it did in releases without the preset} */
+public static boolean yieldsToFile(final String text) {
+return List.of("sessions", "rate-limits", "locks").contains(text);
+}
+
+/** {@return the TTL of the preset of that name; zero if there is none} */
+public static Duration ttlOf(final @Nullable String name) {
+return ALL.stream().filter(preset -> preset.name.equals(name)).findFirst().map(Preset::ttl).orElse(Duration.ZERO);
+}
+
+private static String names() {
         return String.join(", ", ALL.stream().map(Preset::name).toList());
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.load.workload;
 
+import java.util.Arrays;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,14 @@ public final class Workload {
     /** As long as the other prefix. Most targets have one key space for counters and values. */
     private static final String COUNTER_PREFIX = "count";
 
-    private static final int MAX_KEY_DIGITS = 10;
+    private static final String LOCK_PREFIX = "lock-";
+private static final String LIMIT_PREFIX = "limit";
+private static final long DEFAULT_WINDOW_MS = 10_000;
+
+/** Scripts of Redis hold no more without loss. */
+private static final int OWNER_BITS = 52;
+
+private static final int MAX_KEY_DIGITS = 10;
     private static final int DECIMAL = 10;
     private static final long INSERT_SALT = 0x696E73657274L;
     private static final long LOAD_SALT = 0x6C6F6164L;
@@ -51,12 +59,16 @@ public final class Workload {
     private final ValueText valueText;
     private final int keySize;
     private final byte[] plainPrefix;
-    private final byte[] counterPrefix;
+    
+/** By the ordinal of the type. */
+private final byte[][] prefixes;
+
     private final int mgetKeys;
     private final long ttlMs;
     private final @Nullable Replay replay;
     private final long firstWriteId;
-    private final long firstDraw;
+    private final long firstIndex;
+private final long firstDraw;
     private final boolean isWarming;
 
     /**
@@ -82,16 +94,17 @@ public final class Workload {
         this.valueText = new ValueText(builder.seed, builder.compressible);
         this.keySize = builder.keyPrefix.length() + builder.keySize;
         this.plainPrefix = (builder.keyPrefix + KEY_PREFIX).getBytes(StandardCharsets.US_ASCII);
-        this.counterPrefix = (builder.keyPrefix + COUNTER_PREFIX).getBytes(StandardCharsets.US_ASCII);
+        this.prefixes = Arrays.stream(OperationType.values()).map(type -> (builder.keyPrefix + prefixOf(type)).getBytes(StandardCharsets.US_ASCII)).toArray(byte[][]::new);
         this.mgetKeys = mix.maxKeysAtOnce();
         this.ttlMs = builder.ttlMs;
         this.replay = builder.replay;
         this.firstWriteId = 0;
-        this.firstDraw = 0;
+        this.firstIndex = 0;
+this.firstDraw = 0;
         this.isWarming = false;
     }
 
-    private Workload(final Workload other, final long firstWriteId, final boolean isWarming) {
+    private Workload(final Workload other, final long firstWriteId, final long firstIndex, final boolean isWarming) {
         this.mixedSeed = other.mixedSeed;
         this.runNumber = other.runNumber;
         this.mix = other.mix;
@@ -103,14 +116,39 @@ public final class Workload {
         this.valueText = other.valueText;
         this.keySize = other.keySize;
         this.plainPrefix = other.plainPrefix;
-        this.counterPrefix = other.counterPrefix;
+        this.prefixes = other.prefixes;
         this.mgetKeys = other.mgetKeys;
         this.ttlMs = other.ttlMs;
         this.replay = other.replay;
         this.firstWriteId = firstWriteId;
-        this.firstDraw = isWarming ? WARMING_DRAWS : 0;
-        this.isWarming = isWarming;
-    }
+        this.firstIndex = firstIndex;
+this.firstDraw = isWarming ? WARMING_DRAWS : firstIndex;
+this.isWarming = isWarming;
+}
+
+private static String prefixOf(final OperationType type) {
+return switch (type) {
+case GET, PUT, DELETE, RMW, MGET -> KEY_PREFIX;
+case CAS, INCREMENT -> COUNTER_PREFIX;
+case LOCK -> LOCK_PREFIX;
+case LIMIT -> LIMIT_PREFIX;
+};
+}
+
+/** {@return the operations that follow so many of these} So its inserts take new keys. */
+public Workload skipping(final long operations) {
+return new Workload(this, firstWriteId, firstIndex + operations, isWarming);
+}
+
+/** Gives an outlined operation the write id of another index. */
+public void renumber(final long index, final PlannedOperation outlined) {
+outlined.renumber(firstWriteId + index);
+}
+
+/** {@return how long locks and limits live, in milliseconds} */
+public long windowMs() {
+return ttlMs > 0 ? ttlMs : DEFAULT_WINDOW_MS;
+}
 
     /**
      * {@return a workload to run before this one, for any time} It has the same distributions and other draws, so it
@@ -118,7 +156,7 @@ public final class Workload {
      * are puts.
      */
     public Workload forWarming() {
-        return new Workload(this, 0, true);
+        return new Workload(this, 0, 0, true);
     }
 
     /**
@@ -127,7 +165,7 @@ public final class Workload {
      * @param writeIds how many write ids those have used; these begin there
      */
     public Workload after(final long writeIds) {
-        return new Workload(this, writeIds, isWarming);
+        return new Workload(this, writeIds, firstIndex, isWarming);
     }
 
     /** {@return a builder with defaults for everything} */
@@ -165,19 +203,19 @@ public final class Workload {
      * @throws ArithmeticException as {@link #plan}
      */
     public void outline(final long index, final PlannedOperation into) {
-        final long inserted = mix.insertsBefore(index, insertPhase);
-        final boolean isInsert = mix.insertsBefore(index + 1, insertPhase) > inserted;
+        final long inserted = mix.insertsBefore(firstIndex + index, insertPhase);
+        final boolean isInsert = mix.insertsBefore(firstIndex + index + 1, insertPhase) > inserted;
         // The usual path does not look at isWarming, so code that was optimised while warming stays valid.
         final long draw = firstDraw + index;
         final int existing = inserted == 0 || isWarming ? keyCount : Math.toIntExact(keyCount + inserted);
         final OperationType drawn = isInsert ? OperationType.PUT : mix.choose(Draws.bits(mixedSeed, draw, Draws.TYPE));
         final OperationType type = drawn == OperationType.DELETE && isWarming ? OperationType.PUT : drawn;
-        // Inserts add no counters.
-        final int choices = type.isOnCounter() ? keyCount : existing;
+        // Inserts add no counters or locks.
+        final int choices = type.isOnValue() ? existing : keyCount;
         final int key =
                 isInsert && !isWarming ? existing : picker.pick(draw, Draws.bits(mixedSeed, draw, Draws.KEY), choices);
         into.set(firstWriteId + index, draw, type, key, valueLength(draw, type));
-        into.expireAfter(ttlMs);
+        into.expireAfter(type.isOnValue() ? ttlMs : windowMs());
         if (type == OperationType.MGET) {
             addParts(draw, key, choices, into);
         }
@@ -231,7 +269,10 @@ public final class Workload {
 
     /** Fills in the bytes of key and value, after {@link #outline}. */
     public void fill(final PlannedOperation into) {
-        writeKey(into.type().isOnCounter() ? counterPrefix : plainPrefix, into.keyIndex(), into.key());
+        writeKey(prefixes[into.type().ordinal()], into.keyIndex(), into.key());
+if (into.type() == OperationType.LOCK) {
+into.ownBy(1 + (Draws.mix(Draws.mix(runNumber) + into.index()) >>> (Long.SIZE - OWNER_BITS)));
+}
         for (int i = 0; i < into.parts(); i++) {
             writeKey(plainPrefix, into.part(i).keyIndex(), into.part(i).key());
         }
@@ -255,8 +296,13 @@ public final class Workload {
      * @return a new array
      */
     public byte[] counterKey(final int key) {
-        final byte[] bytes = new byte[keySize];
-        writeKey(counterPrefix, key, bytes);
+        return keyOf(OperationType.INCREMENT, key);
+}
+
+/** Returns the key that operations of a type use. */
+public byte[] keyOf(final OperationType type, final int key) {
+final byte[] bytes = new byte[keySize];
+writeKey(prefixes[type.ordinal()], key, bytes);
         return bytes;
     }
 

@@ -67,7 +67,10 @@ public final class YcsbWorkload {
     /** {@return whether a value of {@code --workload} means a file} The name of a preset never does. */
     public static boolean isFile(final String workload) {
         try {
-            return !Preset.isName(workload) && !workload.isEmpty() && Files.exists(FileNames.path(workload));
+            if (Preset.yieldsToFile(workload)) {
+return Files.isRegularFile(FileNames.path(workload));
+}
+return !Preset.isName(workload) && !workload.isEmpty() && Files.exists(FileNames.path(workload));
         } catch (final IllegalArgumentException e) {
             return false;
         }

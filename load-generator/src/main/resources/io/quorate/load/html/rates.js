@@ -1,8 +1,9 @@
-/* Draws latency against rate, for sweeps and searches. It follows page.js, in the same scope. */
+/* Draws latency against rate, or throughput against concurrency, for sweeps and searches. It follows page.js, in the same scope. */
 
 const COLOURS = ['blue', 'orange', 'green', 'purple', 'sky'];
 const LINES = [{name: 'p50', member: 'p50Ns', dash: [6, 4]}, {name: 'p99', member: 'p99Ns', width: 3}, {name: 'p99.9', member: 'p999Ns', dash: [2, 3]}];
 const isAlone = data.sweeps.length === 1;
+const isClosed = data.sweeps[0].closed;
 const perSecond = (rate) => (rate < 100 ? decimal(rate) : whole(rate)) + '/s';
 const timeOf = (load, member) => typeof load[member] === 'number' ? ms(load[member]) : load.due > 0 ? 'unanswered' : '-';
 
@@ -22,12 +23,14 @@ const loadAt = (sweep, rate) => {
 const result = (sweep) => {
   const best = highestPassing(sweep);
   const strip = el('div', 'strip',
-    badge(best ? 'good' : 'bad', (isAlone ? '' : sweep.name + ': ') + (best ? 'highest passing rate ' + perSecond(best) : 'no passing rate'), true),
+    badge(best ? 'good' : 'bad', (isAlone ? '' : sweep.name + ': ') + (best ? (isClosed ? 'highest throughput ' : 'highest passing rate ') + perSecond(best) : 'no passing rate'), true),
     ...(sweep.loads.some((load) => load.timesHoldUpTo < 100) ? [badge('warn', 'some times may include stalls of the generator')] : []),
     ...(sweep.findings || []).map((text) => badge('warn', text)), badge(sweep.exitCode === 0 ? '' : 'bad', 'exit code ' + sweep.exitCode));
-  root.append(el('section', 'card verdict ' + (!best ? 'bad' : sweep.exitCode === 0 ? 'good' : 'warn'), strip,
+  root.append(el('section', 'card verdict ' + (!best || sweep.exitCode === 4 ? 'bad' : sweep.exitCode === 0 ? 'good' : 'warn'), strip,
     sentence('A ' + sweep.kind + ' of ' + new Map(sweep.config).get('target') + (sweep.reason ? ': ' + sweep.reason : '')
-      + '. Values were not checked; quorate run does that.')));
+      + '.'),
+    ...(sweep.remarks || []).map((text) => sentence(text)),
+    ...(sweep.notChecked || [{what: 'values', why: 'an older release made this'}]).map((gap) => sentence('Not checked: ' + gap.what + ' (' + gap.why + ').'))));
 };
 
 /** Sweeps of different workloads say little side by side. */
@@ -69,6 +72,25 @@ const latency = () => {
   })), el('p', 'legend', 'A diamond marks a load that failed. A line ends where too many operations got no answer. Invalid loads are left out.'));
 };
 
+const concurrency = () => {
+  const counts = [...new Set(data.sweeps.flatMap((sweep) => sweep.loads.map((load) => load.inFlight)))].sort((one, other) => one - other);
+  const valuesOf = (sweep, read) => counts.map((count) => sweep.loads.find((load) => load.inFlight === count)).map((load) => load && (read(load) || null));
+  const against = (title, unit, log, series) => extent(series.map((one) => one.values)) === null ? sentence(title + ': no operation succeeded.') : chart({
+    title, unit, log, series, label: title + ' by the number of operations in flight.', xLabel: 'operations in flight',
+    x: counts, range: [counts[0] / 1.2, counts[counts.length - 1] * 1.2], rates: true, height: 320, markers: [], at: (i) => whole(counts[i]) + ' in flight',
+    columns: [{name: 'in flight'}, ...series.map(({name}) => ({name}))],
+    rows: counts.map((count, i) => [whole(count), ...series.map((one) => one.values[i] ? one.format(one.values[i]) : '-')]),
+  });
+  card('Throughput against concurrency', differences()).append(el('div', 'charts',
+    against('Throughput', 'operations per second', false, data.sweeps.map((sweep, i) =>
+      ({name: isAlone ? 'succeeded' : sweep.name, colour: COLOURS[i], width: 3, format: perSecond, values: valuesOf(sweep, (load) => load.achievedPerSecond)}))),
+    against('Service time', 'from the send', true, data.sweeps.flatMap((sweep, i) => LINES.slice(0, 2).map((line) => ({
+      ...line, colour: COLOURS[i], name: (isAlone ? '' : sweep.name + ' ') + line.name, format: (value) => ms(value * 1e6),
+      values: valuesOf(sweep, (load) => load[line.member] / 1e6),
+    }))))),
+  el('p', 'legend', 'These are service times. A closed loop sends less while its target stalls, so they hide what independent users would see.'));
+};
+
 const verdictOf = (load) => {
   const missed = load.objectives.filter((objective) => !objective.passed).map((objective) => objective.text);
   const why = load.reason || (load.early === 'queue' ? 'too much queued' : missed.join(', ') || 'errors');
@@ -78,16 +100,16 @@ const verdictOf = (load) => {
 const holdsUpTo = (percentile) => percentile === undefined ? 'unknown' : percentile === 100 ? 'all' : percentile === 0 ? 'none' : 'up to p' + percentile;
 
 const loads = (sweep) => card(isAlone ? 'Loads' : 'Loads of ' + sweep.name,
-  table([...['rate', 'achieved', 'seconds', 'p50 ms', 'p99 ms', 'p99.9 ms', 'errors', 'times hold'].map((name) => ({name})), {name: 'verdict', text: true, wrap: true}],
+  table([...[isClosed ? 'in flight' : 'rate', 'achieved', 'seconds', 'p50 ms', 'p99 ms', 'p99.9 ms', 'errors', 'times hold'].map((name) => ({name})), {name: 'verdict', text: true, wrap: true}],
     sweep.loads.map((load) => ({
       names: 1,
-      cells: [perSecond(load.ratePerSecond), perSecond(load.achievedPerSecond), decimal(load.seconds), ...LINES.map((line) => timeOf(load, line.member)),
+      cells: [isClosed ? whole(load.inFlight) : perSecond(load.ratePerSecond), perSecond(load.achievedPerSecond), decimal(load.seconds), ...LINES.map((line) => timeOf(load, line.member)),
         whole(load.unanswered), holdsUpTo(load.timesHoldUpTo), verdictOf(load)],
     }))),
   folded('Options', facts(sweep.config)));
 
 root.append(el('header', '', el('h1', '', data.title)));
 data.sweeps.forEach(result);
-latency();
+(isClosed ? concurrency : latency)();
 data.sweeps.forEach(loads);
 finish();

@@ -1,5 +1,6 @@
 package io.quorate.load.search;
 
+import io.quorate.load.health.Stalls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -113,14 +114,14 @@ class ProbeJudgeTest {
     void shouldBlameTheTargetWhenOnlyItsErrorsMissAnObjective() {
         counted.second(995, 5);
         final Probe probe = new ProbeJudge(Objective.parse("p99<10ms,errors<0.1%"), PER_SECOND, 20, true)
-                .conclude(Probe.Kind.PROBE, PER_SECOND, new ProbeResult(counted, null, "it was late", false, 90));
+                .conclude(Probe.Kind.PROBE, PER_SECOND, new ProbeResult(counted, null, "it was late", false, 90, Stalls.UNKNOWN));
 
         assertEquals(Probe.Verdict.FAIL, probe.verdict());
     }
 
     @Test
     void shouldNotBlameTheTargetForAMissThatMayBeTheGeneratorsDoing() {
-        final ProbeResult doubtful = new ProbeResult(counted, null, "it was somewhat late", false, 90);
+        final ProbeResult doubtful = new ProbeResult(counted, null, "it was somewhat late", false, 90, Stalls.UNKNOWN);
         counted.second(PER_SECOND, 0);
         final Probe passed = judge(20).conclude(Probe.Kind.PROBE, PER_SECOND, doubtful);
         counted.second(0, PER_SECOND);
@@ -190,4 +191,11 @@ class ProbeJudgeTest {
         }
         return misses;
     }
+
+@ParameterizedTest
+@CsvSource({"p99<500us, 1e5, FAIL", "p99<500us, 1e6, INVALID", "throughput>1100, 1e7, FAIL", "throughput>1100, 2e8, INVALID"})
+void shouldExcuseAMissOnlyWhenStallsCanExplainIt(final String objective, final double stallNs, final Probe.Verdict expected) {
+final ProbeResult result = new ProbeResult(counted.second(PER_SECOND, 0), null, "late", false, 0, new Stalls(stallNs, stallNs, stallNs));
+assertEquals(expected, new ProbeJudge(Objective.parse(objective), PER_SECOND, 20, true).conclude(Probe.Kind.PROBE, PER_SECOND, result).verdict());
+}
 }

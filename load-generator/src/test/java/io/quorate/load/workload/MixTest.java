@@ -22,16 +22,16 @@ class MixTest {
 
     @Test
     void shouldChooseInProportion() {
-        final Mix mix = Mix.parse("get=60,put=15,delete=5,rmw=5,cas=5,increment=5,mget=5");
+        final Mix mix = Mix.parse("get=50,put=15,delete=5,rmw=5,cas=5,increment=5,mget=5,lock=5,limit=5");
         final long[] observed = new long[OperationType.COUNT];
         final int count = 100_000;
         for (int i = 0; i < count; i++) {
             observed[mix.choose(Draws.bits(9, i, Draws.TYPE)).ordinal()]++;
         }
         final double statistic = ChiSquare.of(observed, new double[] {
-            .6 * count, .15 * count, .05 * count, .05 * count, .05 * count, .05 * count, .05 * count
+            .5 * count, .15 * count, .05 * count, .05 * count, .05 * count, .05 * count, .05 * count, .05 * count, .05 * count
         });
-        assertTrue(statistic < ChiSquare.limit(6), () -> "chi square " + statistic);
+        assertTrue(statistic < ChiSquare.limit(8), () -> "chi square " + statistic);
     }
 
     @Test
@@ -53,7 +53,7 @@ class MixTest {
                 "get=1,get=2|get is given twice",
                 "insert=0,insert=2|insert is given twice",
                 "insert=-1|the weight of insert must be 0 to 1000000",
-                "get=95,scan=5|use get, put, insert, delete, rmw, mget, cas or increment",
+                "get=95,scan=5|use get, put, insert, delete, rmw, mget, cas, increment, lock or limit",
                 "get=x|not a whole number",
                 "get=-1|must be 0 to 1000000",
                 "get=0,put=0|no operation has a weight above 0",

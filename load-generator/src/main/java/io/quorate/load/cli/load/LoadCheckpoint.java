@@ -67,7 +67,10 @@ final class LoadCheckpoint {
         options.forEach((option, value) -> config.put(option, String.valueOf(value)));
         final LoadCheckpoint state = new LoadCheckpoint(folder.resolve(name), config, keys);
         state.read();
-        state.save(state.writtenBelow);
+        // Its time tells when keys were last written.
+if (state.writtenBelow == 0) {
+state.save(0);
+}
         return state;
     }
 

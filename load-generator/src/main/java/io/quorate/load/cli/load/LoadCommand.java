@@ -1,5 +1,8 @@
 package io.quorate.load.cli.load;
 
+import java.util.Optional;
+import io.quorate.load.cli.session.SpaceWatch;
+import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.check.Gap;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Numbers;
@@ -190,15 +193,16 @@ public final class LoadCommand implements Callable<Integer> {
                 new TargetOpener(spec, client, Math.max(maxInFlight, KeyReader.CONCURRENCY), progress::say);
         try (Target connected = interruption.whileOpening(
                 () -> opener.open(name, workload), "interrupted before the first key was written")) {
-            if (!keySpace.mayOverwrite()) {
+            restartIfChanged(connected, workload, state, resolved, interruption);
+if (!keySpace.mayOverwrite()) {
                 new WriteGuard(connected, longestNs(), interruption::isRequested, shard.number(), shard.of())
                         .checkSample(workload, state.writtenBelow());
             }
-            if (!keySpace.mayOverflow() && !state.isComplete()) {
-                new SpaceGuard(connected, longestNs(), interruption::isRequested).check(workload, true, 0);
-            }
+            
             final LoadedValues judge = new LoadedValues(workload, state.writtenBelow());
-            write(connected, workload, keys, state, interruption);
+            try (SpaceWatch space = keySpace.mayOverflow() || state.isComplete() ? SpaceWatch.none() : new SpaceGuard(connected, longestNs(), interruption::isRequested).check(workload, true, 0, 0)) {
+write(connected, workload, keys, state, interruption, space);
+}
             final int exitCode = readBack(connected, workload, judge, keys, state, interruption);
             println("seed: " + keySpace.seed());
             println("load: " + state.file() + ", exit code " + exitCode);
@@ -209,7 +213,27 @@ public final class LoadCommand implements Callable<Integer> {
         }
     }
 
-    private String runWithTheseKeys(final Map<String, Object> resolved) {
+    /** A checkpoint holds only until another command changes its keys. */
+private void restartIfChanged(final Target connected, final Workload workload, final LoadCheckpoint state, final Map<String, Object> resolved, final Interruption interruption) throws InterruptedException {
+if (state.writtenBelow() == 0) {
+return;
+}
+final KeyHistory history = new KeyHistory(state.file().resolveSibling("."), resolved::get);
+Optional<String> change = history.after(state.file());
+if (change.isEmpty() && state.isComplete()) {
+change = history.ofUnknownRun(new WriteGuard(connected, longestNs(), interruption::isRequested, shard.number(), shard.of()).look(workload), workload.runNumber());
+}
+if (change.isPresent()) {
+println(change.get() + ", so all are written anew");
+try {
+state.save(0);
+} catch (final IOException e) {
+throw cannotWrite(state, e);
+}
+}
+}
+
+private String runWithTheseKeys(final Map<String, Object> resolved) {
         final StringBuilder command = new StringBuilder("quorate run --loaded --target='")
                 .append(resolved.get("target"))
                 .append('\'');
@@ -269,9 +293,8 @@ public final class LoadCommand implements Callable<Integer> {
             final Workload workload,
             final KeySample keys,
             final LoadCheckpoint state,
-            final Interruption interruption)
-            throws InterruptedException {
-        if (state.writtenBelow() > 0) {
+            final Interruption interruption, final SpaceWatch space) throws InterruptedException {
+if (state.writtenBelow() > 0) {
             say(
                     state.isComplete()
                             ? "all %2$,d keys were written earlier, according to %3$s"
@@ -293,11 +316,12 @@ public final class LoadCommand implements Callable<Integer> {
                     key -> {
                         saver.begun();
                         shown.begun(key);
-                    },
-                    interruption::isRequested);
-            shown.end();
+                    }, () -> interruption.isRequested() || !space.admitsWrite());
+shown.end();
             // If newer versions hid some writes, the checkpoint stays, so that those keys are written again.
-            state.save(preload.hidden() == 0 ? preload.writtenBelow() : from);
+            if (from < workload.keyCount()) {
+state.save(preload.hidden() == 0 ? preload.writtenBelow() : from);
+}
         } catch (final UncheckedIOException e) {
             throw cannotWrite(state, Objects.requireNonNull(e.getCause()));
         } catch (final IOException e) {
@@ -314,7 +338,11 @@ public final class LoadCommand implements Callable<Integer> {
                 keys.own(),
                 preload.failures(),
                 outcome(preload)));
-        if (problem != null) {
+        final String noSpace = space.problem();
+if (noSpace != null) {
+throw new CommandFailure(ExitCode.USAGE, noSpace);
+}
+if (problem != null) {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT, "the keys could not be written: " + problem + "; " + again(state));
         }

@@ -1,5 +1,7 @@
 package io.quorate.load.cli.report;
 
+import io.quorate.load.workload.OperationType;
+import io.quorate.load.cli.session.KeyHistory;
 import com.google.gson.JsonObject;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.ExitCode;
@@ -79,9 +81,6 @@ public final class CleanCommand implements Callable<Integer> {
                 throw new UsageError(
                         spec, "the keys of " + saved.file(name) + " cannot be found: " + e.getMessage(), e);
             }
-            if (name.startsWith("load")) {
-                spec.commandLine().getOut().println("to load them again, delete " + saved.file(name));
-            }
         }
         return exitCode;
     }
@@ -122,24 +121,24 @@ public final class CleanCommand implements Callable<Integer> {
 
     private Eraser cleanGenerated(final SavedRun saved) throws InterruptedException {
         final int count = new Numbers.Whole().convert(String.valueOf(saved.option("keys")));
-        final Workload names = Workload.builder()
-                .mix(Mix.parse("delete=1"))
-                .valueSizes(ValueSizes.fixed(0))
-                .keyCount(count)
-                .keyPrefix(saved.keyPrefix())
-                .keySize(new Numbers.SmallBytes().convert(String.valueOf(saved.option("key-size"))))
-                .build();
         // Early releases recorded only the name of a preset.
         final Mix mix = saved.option("mix") != null
                 ? Mix.parse(String.valueOf(saved.option("mix")))
                 : Preset.parse(Objects.requireNonNullElse(saved.option("workload"), "read"))
                         .mix();
+        final Workload names = Workload.builder()
+                .mix(Mix.parse("delete=1"))
+                .valueSizes(ValueSizes.fixed(0)).ttlMs(mix.hasPlainKeys() ? saved.ttlMs() : 0)
+                .keyCount(count)
+                .keyPrefix(saved.keyPrefix())
+                .keySize(new Numbers.SmallBytes().convert(String.valueOf(saved.option("key-size"))))
+                .build();
         final ValueSizes sizes = ValueSizes.parse(String.valueOf(saved.option("value-size")), Integer.MAX_VALUE);
         final IntPredicate isOwn = saved.ownKeys(spec);
         final IntPredicate runs = ownRuns(saved);
         try (Target target = servers.open(saved, names)) {
             final Eraser eraser = new Eraser(
-                    target, servers.longestNs(), runs, length -> length >= sizes.min() && length <= sizes.max());
+                    target, servers.longestNs(), runs, length -> length >= sizes.min() && length <= sizes.max(), () -> noteCleaned(saved));
             if (mix.changesPlainKeys() || (mix.hasPlainKeys() && !Boolean.parseBoolean(saved.option("no-preload")))) {
                 eraser.eraseValues(IntStream.range(0, count)
                         .filter(isOwn)
@@ -156,14 +155,14 @@ public final class CleanCommand implements Callable<Integer> {
                                 .filter(isOwn)
                                 .mapToObj(names::plainKey)
                                 .iterator())
-                        || from < count + due;
+                        || from < Math.max(count + due, Members.number(saved.json(), "keysUsed", 0));
             }
-            if (mix.hasCounters() && target.hasCounters()) {
-                eraser.eraseCounters(IntStream.range(0, count)
-                        .filter(isOwn)
-                        .mapToObj(names::counterKey)
-                        .iterator());
-            }
+            // To a target with counters, a lock or a limit is one too.
+for (final OperationType type : List.of(OperationType.INCREMENT, OperationType.LOCK, OperationType.LIMIT)) {
+if ((type.isOnCounter() ? mix.hasCounters() : mix.includes(type)) && target.hasCounters()) {
+eraser.eraseCounters(IntStream.range(0, count).filter(isOwn).mapToObj(key -> names.keyOf(type, key)).iterator());
+}
+}
             return eraser;
         }
     }
@@ -186,11 +185,11 @@ public final class CleanCommand implements Callable<Integer> {
         final Replay replay = new Replay(
                 trace, Replay.BY_SCHEDULE, ValueSizes.fixed(0), !Boolean.parseBoolean(saved.option("no-preload")));
         final SavedRun.Shard shard = saved.shard(spec);
-        try (Target target = servers.open(saved, new Workload(0, Mix.parse("delete=1"), 1, 0));
+        try (Target target = servers.open(saved, Workload.builder().mix(Mix.parse("delete=1")).keyCount(1).valueSizes(ValueSizes.fixed(0)).ttlMs(saved.ttlMs()).build());
                 ChangedKeys keys = new ChangedKeys(replay, shard.number(), shard.count())) {
             // Under its real name, a short value may be the application's.
             final Eraser eraser = new Eraser(target, servers.longestNs(), runs, length -> trace.keyPrefix()
-                    .endsWith(Replay.PREFIX));
+                    .endsWith(Replay.PREFIX), () -> {});
             eraser.eraseValues(Stream.generate(() -> Optional.ofNullable(keys.next()))
                     .takeWhile(Optional::isPresent)
                     .map(Optional::orElseThrow)
@@ -199,7 +198,15 @@ public final class CleanCommand implements Callable<Integer> {
         }
     }
 
-    private int report(final Eraser eraser) {
+    private void noteCleaned(final SavedRun saved) {
+try {
+KeyHistory.noteCleaned(run, Members.object(saved.json(), "config"));
+} catch (final IOException e) {
+spec.commandLine().getErr().println("quorate: cannot write to " + run + " (" + FileErrors.of(e) + "), so load and verify will take these keys for lost: use a new folder");
+}
+}
+
+private int report(final Eraser eraser) {
         spec.commandLine()
                 .getOut()
                 .println("removed " + Numbers.counted(eraser.count(Eraser.Fate.REMOVED), "key")

@@ -37,7 +37,8 @@ final class Eraser {
     private final long timeoutNs;
     private final IntPredicate isOwnRun;
     private final IntPredicate isOwnShortLength;
-    private final Semaphore ended = new Semaphore(0);
+    private final Runnable beforeFirstDelete;
+private final Semaphore ended = new Semaphore(0);
     private final List<Lane> lanes = new ArrayList<>();
     private final Map<Fate, Long> counts = new EnumMap<>(Fate.class);
 
@@ -46,7 +47,8 @@ final class Eraser {
             final Target target,
             final long timeoutNs,
             final IntPredicate isOwnRun,
-            final IntPredicate isOwnShortLength) {
+            final IntPredicate isOwnShortLength, final Runnable beforeFirstDelete) {
+this.beforeFirstDelete = beforeFirstDelete;
         this.target = target;
         this.timeoutNs = timeoutNs;
         this.isOwnRun = isOwnRun;
@@ -62,7 +64,11 @@ final class Eraser {
         boolean hasFound = false;
         while (keys.hasNext()) {
             final List<Lane> batch = take(keys);
-            send(read(batch, Target.Call::get), Target.Call::delete);
+            final List<Lane> own = read(batch, Target.Call::get);
+if (!own.isEmpty() && count(Fate.REMOVED) == 0) {
+beforeFirstDelete.run();
+}
+send(own, Target.Call::delete);
             batch.forEach(lane -> counts.merge(lane.fate, 1L, Long::sum));
             hasFound |= batch.stream().anyMatch(lane -> lane.fate != Fate.ABSENT);
         }

@@ -1,5 +1,7 @@
 package io.quorate.load.cli.report;
 
+import io.quorate.load.workload.Preset;
+import io.quorate.load.cli.option.Durations;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.quorate.load.cli.program.FileErrors;
@@ -135,4 +137,10 @@ final class SavedRun {
             throw new UsageError(given, "with the options of run " + folder + ": " + e.getMessage(), e);
         }
     }
+
+/** On Quorate, it decides which key space has the values. */
+long ttlMs() {
+final String ttl = option("ttl");
+return (ttl == null ? Preset.ttlOf(option("workload")) : new Durations().convert(ttl)).toMillis();
+}
 }

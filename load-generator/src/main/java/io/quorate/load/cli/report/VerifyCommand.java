@@ -1,5 +1,8 @@
 package io.quorate.load.cli.report;
 
+import io.quorate.load.target.QuorateTarget;
+import io.quorate.load.report.RunFolder;
+import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSummary;
 import io.quorate.load.check.Gap;
@@ -75,7 +78,7 @@ public final class VerifyCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         final SavedRun saved = SavedRun.read(spec, run);
         final ReadBack judge = judge(saved);
-        final Workload workload = workload(judge, saved.keyPrefix());
+        final Workload workload = workload(judge, saved.keyPrefix(), saved.ttlMs());
         final IntPredicate isChosen = saved.ownKeys(spec);
         final long startNs = System.nanoTime();
         try (Target connected = servers.open(saved, workload)) {
@@ -86,11 +89,23 @@ public final class VerifyCommand implements Callable<Integer> {
                         "a read did not complete within " + TimeUnit.NANOSECONDS.toSeconds(RunServers.MARGIN_NS)
                                 + " s of its deadline: check that the servers still answer");
             }
-            return report(judge, reader, saved.option("mix"), System.nanoTime() - startNs);
+            if (!(connected instanceof QuorateTarget) || saved.ttlMs() > 0) {
+requireUnchanged(saved, judge.summary());
+}
+return report(judge, reader, saved.option("mix"), System.nanoTime() - startNs);
         }
     }
 
-    private ReadBack judge(final SavedRun saved) {
+    /** Versions tell later writes from losses. Without them, only the folders can. */
+private void requireUnchanged(final SavedRun saved, final CheckSummary found) {
+if (found.violationCount() > 0) {
+new KeyHistory(run, saved::option).after(saved.file(RunFolder.JSON)).ifPresent(change -> {
+throw new CommandFailure(ExitCode.USAGE, run + " cannot be verified, because " + change + ": verify a run before anything else uses its keys");
+});
+}
+}
+
+private ReadBack judge(final SavedRun saved) {
         final Path file = saved.file(RegisterCheck.FILE);
         if (!Files.exists(file)) {
             throw new UsageError(
@@ -105,14 +120,14 @@ public final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private Workload workload(final ReadBack judge, final String prefix) {
+    private Workload workload(final ReadBack judge, final String prefix, final long ttlMs) {
         final int keys = judge.settings().keyCount();
         final byte[] ofRun = judge.lastKey();
         final Workload workload;
         try {
             workload = Workload.builder()
                     .mix(Mix.parse("get=1"))
-                    .keyCount(keys)
+                    .keyCount(keys).ttlMs(ttlMs)
                     .keyPrefix(prefix)
                     .keySize(ofRun.length - prefix.length())
                     .build();
@@ -145,7 +160,7 @@ public final class VerifyCommand implements Callable<Integer> {
                 summary.mode().label(),
                 summary.mode() == CheckMode.INTEGRITY ? ": does not detect lost and stale values" : ""));
         for (final ViolationKind kind : ViolationKind.values()) {
-            if (kind != ViolationKind.INVERSION || summary.violations().containsKey(kind)) {
+            if ((kind != ViolationKind.INVERSION && kind != ViolationKind.UNEXPIRED) || summary.violations().containsKey(kind)) {
                 out.println(String.format(
                         Locale.ROOT,
                         "%-12s %,d",
@@ -164,7 +179,10 @@ public final class VerifyCommand implements Callable<Integer> {
         if (mix != null && (mix.contains("cas=") || mix.contains("increment="))) {
             gaps.add(new Gap("counters", "verify reads only plain keys"));
         }
-        final LoadVerdict verdict = LoadVerdict.CLEAN
+        if (mix != null && (mix.contains("lock=") || mix.contains("limit="))) {
+gaps.add(new Gap("locks and limits", "verify reads only values"));
+}
+final LoadVerdict verdict = LoadVerdict.CLEAN
                 .withCheck(summary)
                 .with(Trouble.UNREAD_KEYS, reader.unread())
                 .withGaps(gaps);

@@ -26,7 +26,8 @@ final class ViolationText {
                 "holds nothing, although a write that started " + at(violation.newerNs())
                         + " took effect, and no delete followed";
             case PHANTOM -> "holds " + written(violation) + ", which this run never wrote";
-            case CORRUPT -> "holds a value that does not match its checksum";
+            case UNEXPIRED -> "holds " + written(violation) + ", although its TTL has ended";
+case CORRUPT -> "holds a value that does not match its checksum";
             case MISPLACED -> "holds " + written(violation) + " to another key";
         };
     }

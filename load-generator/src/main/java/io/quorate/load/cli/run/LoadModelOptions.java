@@ -24,7 +24,7 @@ final class LoadModelOptions {
             paramLabel = "COUNT",
             converter = Numbers.Whole.class,
             description =
-                    "Use a closed loop with this many operations in flight: each starts when another one completes. Its"
+                    "Use a closed loop with this many operations in flight, all shards together: each starts when another one completes. Its"
                             + " latencies understate what independent users see during a stall (coordinated omission).")
     private @Nullable Integer closed;
 
@@ -53,7 +53,7 @@ final class LoadModelOptions {
 
     /** {@return the in-flight cap: that of the closed loop, or the given one of an open loop} */
     int inFlight(final int ofOpenLoop) {
-        return closed == null ? ofOpenLoop : closed;
+        return closed == null ? ofOpenLoop : (int) LoadPlan.partOf(closed, shard.number(), shard.of());
     }
 
     /** Checks the options before anything is opened. */
@@ -65,8 +65,8 @@ final class LoadModelOptions {
         if (closed < 1 || closed > PacingOptions.MAX_IN_FLIGHT) {
             throw new UsageError(spec, "--closed=" + closed + " must be 1 to " + PacingOptions.MAX_IN_FLIGHT);
         }
-        if (shard.isShard()) {
-            throw new UsageError(spec, "--shard=" + shard.text() + " needs an open loop: remove --closed");
+        if (closed < shard.of()) {
+throw new UsageError(spec, "--closed=" + closed + " counts all shards together, so it must be at least " + shard.of() + ": raise it, or use fewer shards");
         }
     }
 

@@ -1,5 +1,14 @@
 package io.quorate.load.cli.run;
 
+import io.quorate.load.report.CounterText;
+import java.util.Optional;
+import io.quorate.load.cli.judge.NodeRemarks;
+import io.quorate.load.cli.judge.LoadChecks;
+import io.quorate.load.verdict.SavedVerdict;
+import io.quorate.load.cli.session.KeyHistory;
+import io.quorate.load.cli.judge.RunEvents;
+import io.quorate.load.cli.judge.InitialValues;
+import io.quorate.load.cli.judge.CheckOptions;
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSummary;
 import io.quorate.load.check.EarlierWrites;
@@ -85,8 +94,6 @@ final class Run {
     /** How long the user's commands may outlast the load. */
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The lines that the checks of a healthy run may take. */
-    private static final int CHECK_LINES = 3;
 
     private final CommandSpec spec;
     private final LoadTestOptions options;
@@ -103,15 +110,11 @@ final class Run {
     private final Map<String, Object> config;
     private final KeySkew keySkew;
     private final RunRecorder recorder = new RunRecorder();
-    private final PluginNodes nodes = new PluginNodes(SystemNanoClock.INSTANCE);
-    private final RunEvents events = new RunEvents(nodes);
+    private final RunEvents events = new RunEvents();
+private final List<String> remarks = new ArrayList<>();
     private @Nullable LiveMetrics metrics;
     private boolean isMeasuring;
-    private CheckMode checkMode = CheckMode.OFF;
     private int judgement = ExitCode.OK;
-    private @Nullable Preload preload;
-    private @Nullable EarlierWrites earlier;
-    private @Nullable RunCounters counters;
     private @Nullable Warmed warmed;
     private @Nullable Meeting meeting;
     private Duration meetingTimeout = Duration.ZERO;
@@ -178,24 +181,17 @@ final class Run {
                         plan.maxInFlight(),
                         folder.path().resolve("nodes"),
                         events)) {
-            if (session.target() instanceof NodeReporter reporter) {
-                reporter.reportTo(nodes);
-            }
-            earlier = session.guard(
+            final NodeRemarks nodes = new NodeRemarks(session, events);
+final EarlierWrites earlier = session.guard(
                     plan.workload(),
                     firstValues == InitialValues.WRITTEN,
-                    plan.closed() ? plan.operations() : maxOperations(plan),
-                    plan.shard(),
-                    plan.shards());
+                    plan.closed() ? plan.operations() : plan.maxInsertingOperations(), plan.closed() ? plan.maxInFlight() : 0, plan.shard(), plan.shards());
+final InitialValues values = firstValues == InitialValues.LOADED ? checkLoaded(earlier) : firstValues;
             if (options.target().isLasting()) {
                 folder.notePreload(facts(session));
             }
-            if (firstValues == InitialValues.WRITTEN
-                    && session.keepsValues()
-                    && plan.workload().mix().hasPlainKeys()) {
-                preload = session.preload(plan.workload(), plan.shard(), plan.shards());
-            }
-            final int exitCode = load(folder, session);
+            final Preload preload = values == InitialValues.WRITTEN && session.keepsValues() && plan.workload().mix().hasPlainKeys() ? session.preload(plan.workload(), plan.shard(), plan.shards()) : null;
+final int exitCode = load(folder, session, nodes, new LoadChecks.Start(values, loadRunNumber, preload, earlier));
             final PrintWriter stdout = spec.commandLine().getOut();
             stdout.println("run folder: " + folder.path() + ", exit code " + exitCode);
             stdout.flush();
@@ -210,9 +206,17 @@ final class Run {
         }
     }
 
-    private int load(final RunFolder folder, final LoadSession session) throws IOException, InterruptedException {
+    /** A script may repeat a run with {@code --loaded}. The target is not to blame for what the first has written. */
+private InitialValues checkLoaded(final @Nullable EarlierWrites earlier) {
+final KeyHistory history = new KeyHistory(folder(), config::get);
+final Optional<String> change = history.afterLoad().or(() -> history.ofUnknownRun(earlier, loadRunNumber));
+change.ifPresent(why -> remarks.add("--loaded counts as --no-preload, because " + why + ": to check the first values, repeat quorate load"));
+return change.isPresent() ? InitialValues.UNKNOWN : InitialValues.LOADED;
+}
+
+private int load(final RunFolder folder, final LoadSession session, final NodeRemarks nodes, final LoadChecks.Start first) throws IOException, InterruptedException {
         final Promise promise = session.target().promise();
-        checkMode = checkOptions.mode(plan.workload(), promise, options.target());
+        final CheckMode checkMode = checkOptions.mode(plan.workload(), promise, options.target());
         if (session.keepsValues()) {
             config.put("check", checkMode.label());
         } else {
@@ -228,23 +232,12 @@ final class Run {
                 plan.maxInFlight()));
         boolean isBegun = false;
         try (ViolationLog violations = new ViolationLog(folder)) {
-            final RegisterCheck check = check(checkMode, promise, violations);
-            if (check != null && plan.workload().hasTtls() && session.target().hasTtls()) {
-                check.valuesExpire(session.target().eviction() != Eviction.NONE);
-            }
-            if (plan.workload().mix().hasCounters()) {
-                counters = new RunCounters(session, plan.workload(), checkMode, violations);
-                session.learnCounters(
-                        plan.workload(),
-                        counters.counters(),
-                        firstValues != InitialValues.UNKNOWN,
-                        plan.shard(),
-                        plan.shards());
-            }
-            warmed = session.warm(plan, withCounters(check), timeToWarm(session));
+            final LoadChecks checks = new LoadChecks(session, plan, checkMode, plan.workload().maxKeys(plan.maxInsertingOperations()), events, violations);
+checks.begin(first, commands);
+warmed = session.warm(plan, checks.ofOperations(), timeToWarm(session));
             awaitStart(session);
             isBegun = true;
-            return measure(folder, session, facts, check);
+            return measure(folder, session, facts, checks, nodes);
         } finally {
             // Without run.json there is nothing to report. The error that prevented it is printed anyway.
             if (isBegun && Files.exists(folder.path().resolve(RunFolder.JSON))) {
@@ -255,11 +248,6 @@ final class Run {
 
     private RunFacts facts(final LoadSession session) {
         return new RunFacts(Version.number(), config, Environment.report(), session.described(plan.workload()));
-    }
-
-    private OperationCheck withCounters(final @Nullable RegisterCheck check) {
-        final OperationCheck plain = check == null ? OperationCheck.NONE : check;
-        return counters == null ? plain : counters.counters().beside(plain);
     }
 
     private String length() {
@@ -274,7 +262,7 @@ final class Run {
         if (plan.operations() == Long.MAX_VALUE || result.interrupted() || result.aborted()) {
             return false;
         }
-        return plan.closed() ? result.offered() < plan.operations() : plan.isCutShort();
+        return plan.closed() ? result.offered() < plan.ownOperations() : plan.isCutShort();
     }
 
     /** The time left for warming up. Other generators wait only until their timeout, and a user's target gets no load before the start time. */
@@ -313,8 +301,7 @@ final class Run {
     private int measure(
             final RunFolder folder,
             final LoadSession session,
-            final RunFacts facts,
-            final @Nullable RegisterCheck check)
+            final RunFacts facts, final LoadChecks checks, final NodeRemarks nodes)
             throws IOException, InterruptedException {
         final Progress progress =
                 new Progress(System.err, output.style(), plan.workload().mix());
@@ -323,36 +310,29 @@ final class Run {
                 RunReport report = RunReport.open(folder, facts, recorder, progress, Instant.now());
                 TimedCommands timed = new TimedCommands(commands, folder.path(), events)) {
             events.connect(report.events());
-            final ReplicaView replicas = session.replicas();
-            report.alsoRecords(replicas == null ? nodes.recorded() : replicas.recorded());
+            report.alsoRecords(nodes.recorded());
             final HealthRecorder feed = new HealthRecorder(health);
             report.alsoRecords(feed);
             report.generator(feed::columns);
             final LoadEngine engine = new LoadEngine(
                     warmed == null ? plan : plan.after(warmed.writeIds()),
                     session.target(),
-                    withCounters(check),
+                    checks.ofOperations(),
                     recorder,
                     SystemNanoClock.INSTANCE);
             report.events().begin(engine.startNs());
-            if (check != null) {
-                check.loadBegins(engine.startNs());
-            }
-            if (counters != null) {
-                counters.loadBegins(engine.startNs());
-            }
-            session.interruption().onRequest(engine::stop);
+            checks.loadBegins(engine.startNs());
+session.onStop(engine::stop);
             if (plan.warmupNs() == 0) {
-                startMeasuring(replicas, health, warmth, 0);
+                startMeasuring(nodes, health, warmth, 0);
             }
             timed.start(engine.startNs());
             final LoadResult result = engine.run(now -> {
-                second(report, replicas, health, warmth, now);
+                second(report, nodes, health, warmth, now);
                 if (metrics != null) {
                     metrics.update(
                             now,
-                            (check == null ? 0 : check.summary().violationCount())
-                                    + (counters == null ? 0 : counters.violations()));
+                            checks.violations());
                 }
             });
             final Ending ending = new Ending(
@@ -360,63 +340,18 @@ final class Run {
                     health.summary(),
                     warmth.end(warmed, result.measuredNs()),
                     recorder.outages(engine.startNs(), engine.startNs() + plan.warmupNs() + result.measuredNs()));
-            return finish(report, session, check, timed, ending);
+            return finish(report, session, checks, nodes, timed, ending);
         }
-    }
-
-    private @Nullable RegisterCheck check(final CheckMode mode, final Promise promise, final ViolationLog violations) {
-        if (!plan.workload().mix().hasPlainKeys()) {
-            return null;
-        }
-        final RegisterCheck check = CheckOptions.create(
-                mode,
-                plan.workload(),
-                plan.workload().maxKeys(maxOperations(plan)),
-                promise,
-                violations,
-                SystemNanoClock.INSTANCE.nanoTime());
-        if (check != null) {
-            check.followsAfter(earlier, () -> commands.isEmpty() && events.isSteady());
-            tellFirstValues(check, SystemNanoClock.INSTANCE.nanoTime());
-        }
-        return check;
-    }
-
-    /** Tells the check which values the keys have. A shard may speak for all keys, because it reads only its own. */
-    private void tellFirstValues(final RegisterCheck check, final long nowNs) {
-        final int keys = plan.workload().preloadedBelow();
-        switch (firstValues) {
-            case WRITTEN -> tellWritten(check, keys, nowNs);
-            case LOADED -> check.loaded(loadRunNumber, keys, nowNs);
-            case UNKNOWN -> check.loaded(loadRunNumber, 0, nowNs);
-        }
-    }
-
-    private void tellWritten(final RegisterCheck check, final int keys, final long nowNs) {
-        final Preload written = preload;
-        if (written == null) {
-            check.preloaded(keys, nowNs);
-        } else if (written.hidden() == 0) {
-            check.preloaded(keys, written.lowestTimestamp(), written.writerId(), nowNs);
-        } else {
-            // Some keys hold something else, and nobody knows for how long.
-            check.loaded(plan.workload().runNumber(), 0, nowNs);
-        }
-    }
-
-    /** Returns the most operations that can insert keys, warm-up included. A closed loop has no bound, and may not insert. */
-    static long maxOperations(final LoadPlan plan) {
-        return plan.closed() ? 0 : plan.schedule().maxArrivals(plan.totalNs());
     }
 
     private void second(
             final RunReport report,
-            final @Nullable ReplicaView replicas,
+            final NodeRemarks nodes,
             final GeneratorHealth health,
             final WarmthWatch warmth,
             final LoadProgress now) {
         if (!isMeasuring && now.elapsedNs() >= plan.warmupNs()) {
-            startMeasuring(replicas, health, warmth, now.elapsedNs() - plan.warmupNs());
+            startMeasuring(nodes, health, warmth, now.elapsedNs() - plan.warmupNs());
         }
         report.second(now);
         warmth.second(now, recorder.pace());
@@ -424,15 +359,12 @@ final class Run {
 
     /** Resets the counters at the end of the warm-up. */
     private void startMeasuring(
-            final @Nullable ReplicaView replicas,
+            final NodeRemarks nodes,
             final GeneratorHealth health,
             final WarmthWatch warmth,
             final long lateNs) {
         isMeasuring = true;
         health.reset();
-        if (replicas != null) {
-            replicas.startMeasuring(lateNs);
-        }
         nodes.startMeasuring(lateNs);
         warmth.startMeasuring();
     }
@@ -443,8 +375,7 @@ final class Run {
     private int finish(
             final RunReport report,
             final LoadSession session,
-            final @Nullable RegisterCheck check,
-            final TimedCommands timed,
+            final LoadChecks checks, final NodeRemarks nodes, final TimedCommands timed,
             final Ending ending)
             throws InterruptedException {
         final LoadResult result = ending.result();
@@ -459,44 +390,32 @@ final class Run {
         objectives.forEach(objective -> judged.add(objective.judge(observed)));
         final List<String> more = new ArrayList<>(Warmth.lines(warmth.signs()));
         if (isCutShort(result)) {
-            more.add("--duration=" + config.get("duration") + " ended the load before --ops=" + plan.operations()
+            remarks.add("--duration=" + config.get("duration") + " ended the load before --ops=" + plan.operations()
                     + " were reached: raise it, or leave it out");
         }
         final ReplicaView replicas = session.replicas();
-        more.addAll(describeNodes(report, replicas));
+        more.addAll(remarks);
+more.addAll(nodes.describe(report::section, plan.warmupNs(), detail()));
+remarks.addAll(nodes.remarks());
         // Before the keys are read back, which is no part of the load.
         final Map<String, Object> client = replicas == null ? Map.of() : replicas.counters();
-        final LossCount losses = new LossCount(session, plan, checkMode, check, counters);
-        final Failover failover = failover(session, losses, timed, ending.outages(), summary);
-        if (failover != null) {
-            report.section(Failover.MEMBER, failover.members());
-        }
+        final LoadChecks.Result found = checks.finish(new LoadChecks.Seen(timed.end(session.isStopped() ? Duration.ZERO : COMMAND_TIMEOUT), ending.outages(), plan.warmupNs(),
+warmed == null ? 0 : warmed.failed(), summary.unanswered(), CounterText.answered(summary.operations()), recorder.failedConditions()));
+found.sections().forEach(report::section);
+remarks.addAll(found.remarks());
         final Replay replay = plan.workload().replay();
         if (replay != null) {
             final TraceReport traced =
-                    new TraceReport(replay.trace(), session.target().hasTtls(), check != null);
+                    new TraceReport(replay.trace(), session.target().hasTtls(), checks.followsValues());
             report.section(TraceReport.MEMBER, traced.members());
             more.addAll(traced.lines());
-        }
-        final List<String> checks = new ArrayList<>();
-        LoadVerdict verdict = summary.judgedBy(judged).plus(failover == null ? LoadVerdict.CLEAN : failover.verdict());
-        if (check != null) {
-            final CheckSummary found = check.summary();
-            verdict = verdict.withCheck(found);
-            report.section(CheckText.MEMBER, CheckText.members(found));
-            checks.addAll(CheckText.lines(found, check.violations()));
-            // verify makes keys from their indices, which a trace does not allow.
-            if (replay == null) {
-                report.file(RegisterCheck.FILE, file -> check.save(file, lastKey()));
-            }
-        }
-        if (counters != null) {
-            verdict = verdict.with(
-                    Trouble.VIOLATIONS, counters.finish(report, summary, recorder.failedConditions(), checks));
-        }
-        final List<Gap> gaps = losses.gaps();
-        report.section(Gap.MEMBER, gaps.stream().map(Gap::members).toList());
-        checks.addAll(Gap.lines(gaps, failover == null ? CHECK_LINES - checks.size() : gaps.size()));
+remarks.addAll(traced.lines());
+} else if (checks.followsValues()) {
+// verify makes keys from their indices, which a trace does not allow.
+report.file(RegisterCheck.FILE, checks::save);
+}
+report.section(SavedVerdict.REMARKS, remarks);
+final LoadVerdict verdict = found.with(summary.judgedBy(judged));
         if (!judged.isEmpty()) {
             report.section("objectives", ObjectiveText.members(judged));
             more.addAll(ObjectiveText.lines(judged));
@@ -505,7 +424,7 @@ final class Run {
         judgement = exitCode;
         final PrintWriter stdout = spec.commandLine().getOut();
         report.finish(summary, exitCode, client);
-        new SummaryText(summary, failover, verdict, checks).lines(detail()).forEach(stdout::println);
+        new SummaryText(summary, found.failover(), verdict, found.lines()).lines(detail()).forEach(stdout::println);
         more.forEach(stdout::println);
         if (detail() == SummaryText.Detail.ALL) {
             options.transportLines().forEach(stdout::println);
@@ -515,58 +434,10 @@ final class Run {
         return exitCode;
     }
 
-    /** Adds the behaviour of single nodes to the report, if the target tells it, and returns its lines. */
-    private List<String> describeNodes(final RunReport report, final @Nullable ReplicaView replicas) {
-        final List<String> lines = new ArrayList<>();
-        final ReplicaSummary summary = replicas == null ? nodes.summary() : replicas.summary();
-        if (replicas != null) {
-            report.section("replicas", ReplicaJson.members(summary));
-            lines.addAll(ReplicaTable.lines(summary, plan.warmupNs()));
-
-        } else if (!summary.nodes().isEmpty()) {
-            report.section("replicas", ReplicaJson.membersWithoutQuorums(summary, nodes.redirects()));
-            lines.addAll(ReplicaTable.linesWithoutQuorums(summary, plan.warmupNs(), nodes.redirects()));
-        }
-        if (!detail().shows(summary) && nodes.redirects() == 0) {
-            lines.clear();
-        }
-        if (replicas != null) {
-            lines.addAll(NodeStatuses.notConnected(replicas.nodes()));
-        }
-        return lines;
-    }
-
     private SummaryText.Detail detail() {
         final boolean isVerbose = spec.root().commandLine().getParseResult().asCommandLineList().stream()
                 .anyMatch(command -> command.getParseResult().hasMatchedOption("--verbose"));
         return isVerbose ? SummaryText.Detail.ALL : SummaryText.Detail.BRIEF;
-    }
-
-    /** Returns null if there is no sign of a failover, and no command that may have caused one. */
-    private @Nullable Failover failover(
-            final LoadSession session,
-            final LossCount losses,
-            final TimedCommands timed,
-            final List<Outage> outages,
-            final RunSummary summary)
-            throws InterruptedException {
-        final List<CommandEnd> ends = timed.end(session.interruption().isRequested() ? Duration.ZERO : COMMAND_TIMEOUT);
-        if (counters != null) {
-            counters.readBack();
-        }
-        final boolean hasLoss = losses.found().count() > 0;
-        final long failedInWarming = warmed == null ? 0 : warmed.failed();
-        final long unanswered = summary.result().offered() - summary.result().sent() + summary.unfinished();
-        return ends.isEmpty() && outages.isEmpty() && failedInWarming == 0 && !hasLoss && !events.hasNewPrimary()
-                ? null
-                : new Failover(
-                        ends, outages, losses.count(this::lastKey), plan.warmupNs(), failedInWarming, unanswered);
-    }
-
-    private byte[] lastKey() {
-        final PlannedOperation last = plan.workload().newOperation();
-        plan.workload().planPreload(plan.workload().maxKeys(maxOperations(plan)) - 1, last);
-        return last.key();
     }
 
     private void writeHtml(final RunFolder folder) {

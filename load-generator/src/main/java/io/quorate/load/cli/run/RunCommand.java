@@ -1,5 +1,8 @@
 package io.quorate.load.cli.run;
 
+import io.quorate.load.cli.option.load.TargetName;
+import io.quorate.load.cli.judge.InitialValues;
+import io.quorate.load.cli.judge.CheckOptions;
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.Numbers;
@@ -178,9 +181,12 @@ public final class RunCommand implements Callable<Integer> {
         final List<Objective> parsed = options.objectives(objectives, planned.mix());
         final LoadPlan plan = plan(planned);
         checkInserts(plan);
+if (isLoaded && planned.ttlMs() > 0 && options.target().kind() == TargetName.Kind.SERVERS) {
+throw new UsageError(spec, "--loaded with a TTL: quorate load writes plain keys, but values that expire are atomic keys: remove --loaded");
+}
         final Map<String, @Nullable Object> decided = options.decided(planned);
         decided.putAll(trace.decided(options.load()));
-        decided.put("check", checkInForce(planned));
+        decided.put("check", check.inForce(planned, options.promise(), options.target()));
         if (isLimitedByCountOnly()) {
             final long wholeSeconds = TimeUnit.NANOSECONDS.toSeconds(plan.durationNs() - 1) + 1;
             decided.put("duration", wholeSeconds + "s");
@@ -214,16 +220,6 @@ public final class RunCommand implements Callable<Integer> {
         }
         run.startWith(meeting, meet.timeout());
         return meet.gather(meeting, run.call(), run.folder());
-    }
-
-    /** The check mode in effect. If the target's promise is known only after it connects, the mode that the user asked for. */
-    private @Nullable String checkInForce(final Workload planned) {
-        final Promise promise = options.promise();
-        if (promise == null) {
-            return check.asked();
-        }
-        final CheckMode mode = check.mode(planned, promise, options.target());
-        return promise == Promise.NONE ? null : mode.label();
     }
 
     private @Nullable StartAt start() {
@@ -297,14 +293,14 @@ public final class RunCommand implements Callable<Integer> {
     /** Refuses inserts without an upper bound: the check needs memory for every key. */
     private void checkInserts(final LoadPlan plan) {
         final Workload planned = plan.workload();
-        if (plan.closed() && planned.mix().hasInserts()) {
+        if (plan.closed() && planned.mix().hasInserts() && operations == null) {
             throw new UsageError(
                     spec,
                     "--closed with inserts, mix=" + planned.mix()
-                            + ": the number of keys would have no limit; remove one of the two");
+                            + ": the number of keys would have no limit; add --ops");
         }
         try {
-            planned.maxKeys(Run.maxOperations(plan));
+            planned.maxKeys(plan.maxInsertingOperations());
         } catch (final IllegalArgumentException e) {
             throw new UsageError(spec, "--" + e.getMessage());
         }

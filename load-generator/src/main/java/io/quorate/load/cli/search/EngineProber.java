@@ -1,5 +1,19 @@
 package io.quorate.load.cli.search;
 
+import io.quorate.load.workload.Workload;
+import io.quorate.load.warmup.Warmed;
+import java.util.ArrayList;
+import org.agrona.concurrent.SystemNanoClock;
+import io.quorate.load.warmup.WarmthWatch;
+import io.quorate.load.health.BusiestThread;
+import io.quorate.load.record.Outage;
+import io.quorate.load.health.GeneratorHealth;
+import java.util.function.Consumer;
+import io.quorate.load.search.SearchText;
+import io.quorate.load.health.Stalls;
+import io.quorate.load.cli.judge.LoadChecks;
+import io.quorate.load.warmup.Warmth;
+import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.engine.LoadEngine;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.LoadProgress;
@@ -38,46 +52,47 @@ final class EngineProber implements Prober {
     private static final double NS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final double MEDIAN = 50;
 
-    /** Only late starts tell of stalls here. */
-    private static final HealthSummary UNWATCHED = new HealthSummary(
-            0, Histograms.empty(), 0, 0, 0, OptionalDouble.empty(), OptionalDouble.empty(), OptionalDouble.empty());
+/** On a shared machine, the median of a light load drifts by so much without any stall. */
+private static final long DRIFT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** Plans an open-loop load. */
-    @FunctionalInterface
-    interface Planner {
+/** Plans an open-loop load. */
+@FunctionalInterface
+interface Planner {
+LoadPlan.Builder plan(Workload workload, int number, double rate, Duration measure, int inFlight);
+}
 
-        /**
-         * Plans a load.
-         *
-         * @param number which load it is, from 0; each has arrivals of its own
-         * @param rate operations per second
-         * @param measure how long
-         */
-        LoadPlan plan(int number, double rate, Duration measure);
-    }
+private final LoadSession session;
+private final CountingTarget target;
+private final OperationCheck check;
+private final Planner planner;
+private final Workload workload;
+private final int maxInFlight;
+private final @Nullable Warmed warmed;
+private final NanoClock clock = SystemNanoClock.INSTANCE;
+private final long startNs = clock.nanoTime();
+private final List<Outage> outages = new ArrayList<>();
+private final List<String> remarks = new ArrayList<>();
+private int number;
 
-    private final CountingTarget target;
-    private final OperationCheck check;
-    private final Planner planner;
-    private final BooleanSupplier stopRequested;
-    private final NanoClock clock;
-    private int number;
-    private long failedConditions;
-    private long answeredConditions;
-    private volatile @Nullable LoadEngine running;
+/** Each load goes on where the one before has ended, so that no key is inserted twice. */
+private long operations;
 
-    EngineProber(
-            final Target target,
-            final OperationCheck check,
-            final Planner planner,
-            final BooleanSupplier stopRequested,
-            final NanoClock clock) {
-        this.target = new CountingTarget(target);
-        this.check = check;
-        this.planner = planner;
-        this.stopRequested = stopRequested;
-        this.clock = clock;
-    }
+private long unanswered;
+private long failedConditions;
+private long answeredConditions;
+private long noiseNs;
+private volatile @Nullable LoadEngine running;
+
+EngineProber(final LoadSession session, final LoadPlan first, final LoadChecks checks, final Planner planner, final @Nullable Warmed warmed) {
+this.session = session;
+this.target = new CountingTarget(session.target());
+this.check = checks.ofOperations();
+this.planner = planner;
+this.workload = first.workload();
+this.maxInFlight = first.maxInFlight();
+this.warmed = warmed;
+checks.loadBegins(startNs);
+}
 
     /** Stops the current load. The caller must prevent further ones. */
     void stop() {
@@ -87,33 +102,72 @@ final class EngineProber implements Prober {
         }
     }
 
-    @Override
-    public ProbeResult probe(final double rate, final Duration measure, final EarlyStop stop) {
-        final LoadPlan plan = planner.plan(number++, rate, measure);
-        final RunRecorder recorder = new RunRecorder();
-        final LoadEngine engine = new LoadEngine(plan, target, check, recorder, clock);
-        running = engine;
-        if (stopRequested.getAsBoolean()) {
-            engine.stop();
-        }
-        final LoadResult result = engine.run(now -> second(plan, engine, recorder, now, stop));
-        running = null;
-        recorder.endInterval(interval -> {});
-        final RunSummary summary = RunSummary.of(plan, result, recorder, UNWATCHED);
-        failedConditions += recorder.failedConditions();
-        answeredConditions += CounterText.answered(summary.operations());
-        return new ProbeResult(
-                Observed.of(recorder, summary.seconds()),
-                invalid(summary.verdict()),
-                doubt(summary.verdict()),
-                stopRequested.getAsBoolean(),
-                summary.judgedBy(List.of()).timesHoldUpTo());
-    }
+@Override
+public ProbeResult probe(final double rate, final Duration measure, final EarlyStop stop) {
+return run(next(rate, measure, maxInFlight).build(), stop, remark -> remarks.add("at " + SearchText.rate(rate) + ", " + remark));
+}
 
-    /** Says how many compare-and-sets of all loads changed nothing. */
-    List<String> conditionLines() {
-        return CounterText.conditionLines(failedConditions, answeredConditions);
-    }
+/** Runs a closed loop, once nothing of earlier loads is in flight. */
+ProbeResult probeClosed(final int inFlight, final Duration measure) {
+awaitRest();
+return run(next(1, measure, inFlight).closed(true).build(), (soFar, backlog) -> false, remark -> remarks.add("at " + inFlight + " in flight, " + remark));
+}
+
+private LoadPlan.Builder next(final double rate, final Duration measure, final int inFlight) {
+return planner.plan(workload.skipping(operations).after(operations + (warmed == null ? 0 : warmed.writeIds())), number++, rate, measure, inFlight);
+}
+
+private ProbeResult run(final LoadPlan plan, final EarlyStop stop, final Consumer<String> onRemark) {
+final RunRecorder recorder = new RunRecorder();
+final WarmthWatch warmth = new WarmthWatch(plan, session::compilingNs);
+final BusiestThread busiest = new BusiestThread();
+try (GeneratorHealth health = GeneratorHealth.start()) {
+final LoadEngine engine = new LoadEngine(plan, target, check, recorder, clock);
+running = engine;
+if (session.isStopped()) {
+engine.stop();
+}
+warmth.startMeasuring();
+final LoadResult result = engine.run(now -> {
+second(plan, engine, recorder, now, stop);
+health.sample();
+busiest.sample();
+warmth.second(now, recorder.pace());
+if (now.phase() == LoadProgress.Phase.WARMUP) {
+health.reset();
+warmth.startMeasuring();
+}
+});
+running = null;
+recorder.endInterval(interval -> {});
+final RunSummary summary = RunSummary.of(plan, result, recorder, health.summary());
+operations += engine.nextIndex();
+outages.addAll(recorder.outages(startNs, engine.startNs() + plan.warmupNs() + result.measuredNs()));
+unanswered += summary.unanswered();
+failedConditions += recorder.failedConditions();
+answeredConditions += CounterText.answered(summary.operations());
+Warmth.lines(warmth.end(warmed, result.measuredNs()).signs()).forEach(onRemark);
+if (plan.closed()) {
+busiest.limit(health.summary()).ifPresent(onRemark);
+}
+return new ProbeResult(Observed.of(recorder, summary.seconds()), invalid(summary.verdict()), doubt(summary.verdict()), session.isStopped(),
+summary.judgedBy(List.of()).timesHoldUpTo(), Stalls.of(result.lateness()).plus(Stalls.of(health.summary().hiccups())));
+}
+}
+
+/** Of all loads, with their warm-ups and the light ones between them. Times count from the first. */
+LoadChecks.Seen seen() {
+return new LoadChecks.Seen(List.of(), outages, 0, warmed == null ? 0 : warmed.failed(), unanswered, answeredConditions, failedConditions);
+}
+
+/** With those that were inserted. */
+int keysUsed() {
+return workload.maxKeys(operations);
+}
+
+List<String> remarks() {
+return remarks;
+}
 
     private static void second(
             final LoadPlan plan,
@@ -144,19 +198,33 @@ final class EngineProber implements Prober {
         return verdict.status() == Verdict.Status.SUSPECT ? String.join("; ", verdict.reasons()) : null;
     }
 
-    @Override
-    public long settle(final double rate, final Duration measure) {
-        final long restUntilNs = clock.nanoTime() + LONGEST_REST_NS;
-        while (target.underWay() > 0 && !stopRequested.getAsBoolean()) {
-            if (clock.nanoTime() - restUntilNs >= 0) {
-                return Long.MAX_VALUE;
-            }
-            LockSupport.parkNanos(this, REST_PARK_NS);
-        }
-        if (stopRequested.getAsBoolean()) {
-            return 0;
-        }
-        final Observed light = probe(rate, measure, (soFar, backlog) -> false).observed();
-        return ResponseTimes.percentile(light, null, MEDIAN);
-    }
+@Override
+public long settle(final double rate, final Duration measure) {
+if (!awaitRest()) {
+return Long.MAX_VALUE;
+}
+if (session.isStopped()) {
+return 0;
+}
+final ProbeResult light = run(next(rate, measure, maxInFlight).build(), (soFar, backlog) -> false, remark -> {});
+noiseNs = DRIFT_NS + (long) light.stalls().p99Ns();
+return ResponseTimes.percentile(light.observed(), null, MEDIAN);
+}
+
+@Override
+public long noiseNs() {
+return noiseNs;
+}
+
+/** Returns false if operations are still in flight after a minute. */
+private boolean awaitRest() {
+final long restUntilNs = clock.nanoTime() + LONGEST_REST_NS;
+while (target.underWay() > 0 && !session.isStopped()) {
+if (clock.nanoTime() - restUntilNs >= 0) {
+return false;
+}
+LockSupport.parkNanos(this, REST_PARK_NS);
+}
+return true;
+}
 }

@@ -1,5 +1,18 @@
 package io.quorate.load.cli.search;
 
+import java.util.stream.Stream;
+import io.quorate.load.report.SummaryText;
+import io.quorate.load.cli.judge.RunEvents;
+import io.quorate.load.check.CheckMode;
+import io.quorate.load.cli.judge.NodeRemarks;
+import io.quorate.load.report.ViolationLog;
+import java.util.LinkedHashMap;
+import io.quorate.load.check.EarlierWrites;
+import io.quorate.load.engine.Preload;
+import io.quorate.load.cli.judge.CheckOptions;
+import io.quorate.load.cli.judge.LoadChecks;
+import io.quorate.load.verdict.SavedVerdict;
+import io.quorate.load.cli.judge.InitialValues;
 import io.quorate.load.cli.option.load.LoadTestOptions;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
@@ -49,6 +62,11 @@ abstract class ProbeCommand implements Callable<Integer> {
 
     private static final String CSV = "probes.csv";
 
+/** Several times what the check of a value needs, so that it leaves the heap to the load. */
+private static final int HEAP_BYTES_PER_KEY = 256;
+
+private static final int MAX_FOLLOWED_INSERTS = 10_000_000;
+
     @Spec
     CommandSpec spec;
 
@@ -57,6 +75,11 @@ abstract class ProbeCommand implements Callable<Integer> {
 
     @Mixin
     private RunOnlyOptions ofRun;
+
+@Mixin
+private CheckOptions check;
+
+private final RunEvents events = new RunEvents();
 
     /** Runs loads and reports them. */
     @FunctionalInterface
@@ -68,8 +91,15 @@ abstract class ProbeCommand implements Callable<Integer> {
     /** The rate of the first load, once the options have been checked. */
     abstract double firstRate();
 
-    /** Its largest load has at least so many operations. Each load inserts the same keys. */
-    abstract double leastOperations();
+    /** Its loads have at least so many operations together. */
+abstract double leastOperations();
+
+/** The operations in flight of each load, if those are closed loops; otherwise empty. */
+abstract List<Integer> closedLoops();
+
+private int maxInFlight() {
+return closedLoops().stream().max(Integer::compare).orElse(options.load().maxInFlight());
+}
 
     /** Checks the options of this command, and returns the loads they describe. */
     abstract Loads loads(Mix mix);
@@ -77,10 +107,14 @@ abstract class ProbeCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws InterruptedException {
         ofRun.check();
-        options.check(options.load().maxInFlight());
+        options.check(closedLoops().stream().min(Integer::compare).orElse(maxInFlight()));
         final Workload planned = options.newWorkload();
         final Loads loads = loads(planned.mix());
-        final Map<String, Object> resolved = options.config().resolved(options.decided(planned));
+        final Map<String, @Nullable Object> decided = options.decided(planned);
+decided.put("check", check.inForce(planned, options.promise(), options.target()));
+// A file may have both.
+decided.put(closedLoops().isEmpty() ? "closed" : "rates", null);
+final Map<String, Object> resolved = options.config().resolved(decided);
         return options.config().isPrinted(resolved) ? ExitCode.OK : call(planned, resolved, loads);
     }
 
@@ -90,12 +124,12 @@ abstract class ProbeCommand implements Callable<Integer> {
         private final PrintWriter stdout;
         private final PrintWriter csv;
         private final List<Probe> probes = new ArrayList<>();
-        private Map<String, ? extends @Nullable Object> outcome = Map.of();
+        private final Map<String, @Nullable Object> outcome = new LinkedHashMap<>();
 
-        Shown(final PrintWriter stdout, final PrintWriter csv) {
+        Shown(final PrintWriter stdout, final PrintWriter csv, final String header) {
             this.stdout = stdout;
             this.csv = csv;
-            csv.println(ProbeCsv.HEADER);
+            csv.println(header);
             csv.flush();
         }
 
@@ -113,15 +147,14 @@ abstract class ProbeCommand implements Callable<Integer> {
 
         /** Sets the overall result, for the results file. */
         void outcome(final Map<String, ? extends @Nullable Object> members) {
-            outcome = members;
+            outcome.putAll(members);
         }
     }
 
-    private LoadPlan plan(final Workload planned, final int number, final double rate, final Duration measure) {
+    private LoadPlan.Builder plan(final Workload planned, final int number, final double rate, final Duration measure, final int inFlight) {
         final Schedule schedule =
                 options.load().schedule(options.workload().seed() + number, RateProfile.constant(rate));
-        return options.plan(planned, schedule, measure, options.load().maxInFlight())
-                .build();
+        return options.plan(planned, schedule, measure, inFlight);
     }
 
     /** Opens the target and runs the loads; {@code resolved} is saved, to repeat them. */
@@ -134,68 +167,71 @@ abstract class ProbeCommand implements Callable<Integer> {
                 LoadSession session = new LoadSession(
                         spec,
                         options,
-                        planned,
-                        options.load().maxInFlight(),
+                        planned, maxInFlight(),
                         folder.path().resolve("nodes"),
-                        TargetEvents.NONE)) {
-            session.guard(planned, options.workload().isPreloaded(), (long) leastOperations(), 0, 1);
+                        events);
+ViolationLog violations = new ViolationLog(folder)) {
+final NodeRemarks nodes = new NodeRemarks(session, events);
+final CheckMode mode = check.mode(planned, session.target().promise(), options.target());
+final EarlierWrites earlier = session.guard(planned, options.workload().isPreloaded(), (long) leastOperations(), closedLoops().isEmpty() ? 0 : maxInFlight(), 0, 1);
             final RunFacts facts =
                     new RunFacts(Version.number(), resolved, Environment.report(), session.described(planned));
             if (options.target().isLasting()) {
                 folder.notePreload(facts);
             }
-            if (options.workload().isPreloaded()
-                    && session.keepsValues()
-                    && planned.mix().hasPlainKeys()) {
-                session.preload(planned, 0, 1);
-            }
-            final OperationCheck check = counters(session, planned);
-            session.warm(plan(planned, 0, firstRate(), Warming.LIMIT), check, Warming.LIMIT);
-            return probe(folder, session, planned, check, facts, time, loads);
+            final InitialValues values = options.workload().isPreloaded() ? InitialValues.WRITTEN : InitialValues.UNKNOWN;
+final Preload preload = values == InitialValues.WRITTEN && session.keepsValues() && planned.mix().hasPlainKeys() ? session.preload(planned, 0, 1) : null;
+final LoadPlan first = plan(planned, 0, firstRate(), Warming.LIMIT, maxInFlight()).closed(!closedLoops().isEmpty()).build();
+final LoadChecks checks = new LoadChecks(session, first, mode, followedKeys(planned), events, violations);
+checks.begin(new LoadChecks.Start(values, Workload.loadRunNumber(options.workload().seed()), preload, earlier), List.of());
+final EngineProber prober = new EngineProber(session, first, checks, this::plan, session.warm(first, checks.ofOperations(), Warming.LIMIT));
+session.onStop(prober::stop);
+nodes.startMeasuring(0);
+return probe(folder, session, facts, time, shown -> judge(loads.make(prober, shown), prober, checks, nodes, shown));
         } catch (final IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "cannot write to " + folder.path() + ": " + FileErrors.of(e), e);
         }
     }
 
-    /** Nothing is judged here, but a compare-and-set needs the number to expect. */
-    private OperationCheck counters(final LoadSession session, final Workload planned) throws InterruptedException {
-        if (!planned.mix().hasCounters()) {
-            return OperationCheck.NONE;
-        }
-        final Counters counters = new Counters(planned.keyCount(), new CounterFindings(planned, violation -> {}, 0));
-        session.learnCounters(planned, counters, options.workload().isPreloaded(), 0, 1);
-        return counters.beside(OperationCheck.NONE);
-    }
+    /** Nobody knows how far a search will insert. */
+private static int followedKeys(final Workload planned) {
+return (int) Math.min(planned.keyCount() + (planned.mix().hasInserts() ? MAX_FOLLOWED_INSERTS : 0), Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_KEY);
+}
 
-    /** Creates the files only now, so that a failed or interrupted start leaves the folder reusable. */
+/** Shows and saves what a run would remark on. */
+private static LoadVerdict judge(final LoadVerdict ofLoads, final EngineProber prober, final LoadChecks checks, final NodeRemarks nodes, final Shown shown) throws InterruptedException {
+nodes.recorded().endInterval(interval -> {});
+final List<String> ofNodes = nodes.describe(shown.outcome::put, 0, SummaryText.Detail.BRIEF);
+final LoadChecks.Result found = checks.finish(prober.seen());
+final LoadVerdict verdict = found.with(ofLoads);
+shown.line(verdict.headline("result", verdict.doubtOfTimes()));
+Stream.of(found.failover() == null ? List.<String>of() : found.failover().lines(), found.lines(), prober.remarks(), ofNodes).flatMap(List::stream).forEach(shown::line);
+shown.outcome.putAll(found.sections());
+shown.outcome.put("keysUsed", prober.keysUsed());
+shown.outcome.put(SavedVerdict.REMARKS, Stream.of(found.remarks(), prober.remarks(), nodes.remarks()).flatMap(List::stream).toList());
+return verdict;
+}
+
+/** All loads, and their judgement. */
+@FunctionalInterface
+private interface Work {
+LoadVerdict run(Shown shown) throws InterruptedException;
+}
+
+/** Creates the files only now, so that a failed or interrupted start leaves the folder reusable. */
     private int probe(
             final RunFolder folder,
             final LoadSession session,
-            final Workload planned,
-            final OperationCheck check,
-            final RunFacts facts,
-            final EvenTime time,
-            final Loads loads)
+            final RunFacts facts, final EvenTime time, final Work work)
             throws IOException, InterruptedException {
         final String name = spec.name() + ".json";
         final Path file = folder.path().resolve(CSV);
         folder.writeJson(name, SearchJson.running(spec.name(), facts, time.startedAt()));
         try (PrintWriter csv = new PrintWriter(Files.newBufferedWriter(file, StandardCharsets.UTF_8))) {
-            final EngineProber prober = new EngineProber(
-                    session.target(),
-                    check,
-                    // Write IDs only rise. By that, a run on the same keys tells this load from old values.
-                    (number, rate, measure) ->
-                            plan(planned, number, rate, measure).after((number + 1L) << Integer.SIZE),
-                    session.interruption()::isRequested,
-                    SystemNanoClock.INSTANCE);
-            session.interruption().onRequest(prober::stop);
-            final Shown shown = new Shown(spec.commandLine().getOut(), csv);
-            final LoadVerdict verdict = loads.make(prober, shown);
+            final Shown shown = new Shown(spec.commandLine().getOut(), csv, closedLoops().isEmpty() ? ProbeCsv.HEADER : ProbeCsv.CLOSED_HEADER);
+final LoadVerdict verdict = work.run(shown);
             final int exitCode = verdict.exitCode();
             final int ifUnsaved = verdict.with(Trouble.UNWRITTEN_FILES, 1).exitCode();
-            verdict.lines().forEach(shown::line);
-            prober.conditionLines().forEach(shown::line);
             options.transportLines().forEach(shown::line);
             shown.line("seed: " + options.workload().seed());
             shown.line("loads: " + file + ", exit code " + exitCode);

@@ -14,8 +14,7 @@ final class RunOnlyOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--closed", paramLabel = "COUNT", hidden = true)
-    private @Nullable String closed;
+    
 
     @Option(names = "--shard", paramLabel = "K/N", hidden = true)
     private @Nullable String shard;
@@ -24,10 +23,7 @@ final class RunOnlyOptions {
     private Overload overload;
 
     void check() {
-        if (closed != null) {
-            throw new UsageError(
-                    spec, "--closed=" + closed + " has no rate, but " + spec.name() + " varies the rate: remove it");
-        }
+        
         if (shard != null) {
             throw new UsageError(
                     spec,

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.search;
 
+import org.jspecify.annotations.Nullable;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.UsageError;
@@ -100,6 +101,17 @@ public final class SearchCommand extends ProbeCommand {
             defaultValue = "2%",
             description = "Precision of the maximum, and size of each step up or down (default: 2%%).")
     private String resolution;
+
+@Option(names = "--closed", paramLabel = "COUNT", hidden = true)
+private @Nullable String closed;
+
+@Override
+List<Integer> closedLoops() {
+if (closed != null) {
+throw new UsageError(spec, "--closed=" + closed + " has no rate, but search varies the rate: remove it");
+}
+return List.of();
+}
 
     @Override
     double firstRate() {

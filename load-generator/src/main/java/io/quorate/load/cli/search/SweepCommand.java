@@ -1,5 +1,10 @@
 package io.quorate.load.cli.search;
 
+import io.quorate.load.search.Probe;
+import java.util.Objects;
+import io.quorate.load.cli.option.load.PacingOptions;
+import java.util.function.Consumer;
+import io.quorate.load.search.ClosedSweep;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.search.SearchJson;
@@ -20,7 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "sweep",
         description = {
-            "Load-tests a cluster at several rates, and shows response times at each.",
+            "Load-tests a cluster at several rates or concurrencies, and shows the times at each.",
             "Response times are in milliseconds and cover all operations that were due; unanswered ones count"
                     + " as infinite. A rate is cut short only if more than two seconds of work have queued up."
         },
@@ -28,7 +33,8 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  quorate sweep --target quorate://a:7001,b:7001,c:7001 --rates 1k,2k,5k",
-            "  quorate sweep --rates 1k..50k/log10 --duration 30s --slo 'p99<10ms'      10 rates, evenly"
+            "  quorate sweep --target redis://127.0.0.1:6379 --closed 1,8,64,512",
+"  quorate sweep --rates 1k..50k/log10 --duration 30s --slo 'p99<10ms'      10 rates, evenly"
                     + " spaced on a logarithmic scale",
             "",
             "Exit code 1 means that a rate missed an objective, that operations queued up or, without --slo, that one failed;"
@@ -42,9 +48,13 @@ public final class SweepCommand extends ProbeCommand {
     @Option(
             names = "--rates",
             paramLabel = "RATES",
-            required = true,
+            
             description = "A list such as 1k,2k,5k, or a range and a count such as 1k..50k/log10.")
-    private String rates;
+    private @Nullable String rates;
+
+@Option(names = "--closed", paramLabel = "COUNTS", description = "In place of --rates: closed loops with so many operations in flight, such as 1,8,64,512. They show throughput against"
++ " concurrency. Their times are service times, which hide stalls (coordinated omission).")
+private @Nullable String closed;
 
     @Option(
             names = "--duration",
@@ -72,31 +82,47 @@ public final class SweepCommand extends ProbeCommand {
 
     @Override
     double firstRate() {
-        return parseRates().get(0);
-    }
+        return rates == null ? 1 : parseRates().get(0);
+}
+
+@Override
+List<Integer> closedLoops() {
+if (rates != null) {
+if (spec.commandLine().getParseResult().hasMatchedOption("--closed")) {
+throw new UsageError(spec, "--closed=" + closed + " has no rate, but --rates names some: remove one of them");
+}
+return List.of();
+}
+if (closed == null) {
+throw new UsageError(spec, "Missing required option: '--rates=RATES' or '--closed=COUNTS'");
+}
+try {
+return SweepRates.parseCounts(closed, PacingOptions.MAX_IN_FLIGHT);
+} catch (final IllegalArgumentException e) {
+throw new UsageError(spec, "--" + e.getMessage(), e);
+}
+}
 
     @Override
     double leastOperations() {
-        return Collections.max(parseRates())
+        return rates == null ? Integer.MAX_VALUE : parseRates().stream().mapToDouble(Double::doubleValue).sum()
                 * duration.plus(options.load().warmup()).toSeconds();
     }
 
     @Override
     Loads loads(final Mix mix) {
-        final List<Double> parsedRates = parseRates();
+        final List<Double> parsedRates = rates == null ? List.of() : parseRates();
+if (rates == null && mix.hasInserts()) {
+throw new UsageError(spec, "--closed with inserts, mix=" + mix + ": the number of keys would have no limit; use --rates, or quorate run --closed with --ops");
+}
         checkLength("--duration", duration);
         checkLength("--settle", settle);
         final List<Objective> parsed = options.objectives(objectives, mix);
         return (prober, shown) -> {
-            shown.line(SweepText.header());
-            final SweepResult result = new Sweep(
-                            parsedRates,
-                            parsed,
-                            duration,
-                            settle,
-                            prober,
-                            each -> shown.probe(each, SweepText.row(each)))
-                    .run();
+            (rates == null ? SweepText.closedHeader() : List.of(SweepText.header())).forEach(shown::line);
+final Consumer<Probe> show = each -> shown.probe(each, SweepText.row(each));
+final SweepResult result = rates == null ? ClosedSweep.run(closedLoops(), parsed, inFlight -> prober.probeClosed(inFlight, duration), show)
+: new Sweep(parsedRates, parsed, duration, settle, prober, show).run();
             shown.outcome(SearchJson.members(result));
             if (result.reason() != null) {
                 shown.line("why " + result.reason());
@@ -108,7 +134,7 @@ public final class SweepCommand extends ProbeCommand {
     private List<Double> parseRates() {
         final List<Double> parsed;
         try {
-            parsed = SweepRates.parse(rates);
+            parsed = SweepRates.parse(Objects.requireNonNull(rates));
         } catch (final IllegalArgumentException e) {
             throw new UsageError(spec, "--" + e.getMessage(), e);
         }

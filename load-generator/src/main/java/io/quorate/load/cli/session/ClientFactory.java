@@ -28,6 +28,8 @@ final class ClientFactory {
      */
     private static final Duration RING_REFRESH = Duration.ofSeconds(2);
 
+private static final Duration SPACE_REFRESH = Duration.ofMillis(100);
+
     private final CommandSpec spec;
     private final ClientOptions options;
     private final int maxInFlight;
@@ -66,7 +68,13 @@ final class ClientFactory {
                 spec);
     }
 
-    QuorateClient connect(final EmbeddedCluster cluster, final ClientListener listener) {
+    QuorateClient connectForSpace(final String servers) {
+final Duration dialTimeout = options.reach().dialTimeout();
+return Connector.connect(builder -> builder.ringRefreshInterval(SPACE_REFRESH).ringRefreshGap(SPACE_REFRESH).target(servers).dialTimeout(dialTimeout),
+options.client(), options.reach().transport(GrpcTransportOptions.DEFAULT.maxInFlightPerNode(), dialTimeout, options.reach().tls().files()), spec);
+}
+
+QuorateClient connect(final EmbeddedCluster cluster, final ClientListener listener) {
         return Connector.connect(
                 builder -> limits(builder, listener).seeds(cluster.addresses()),
                 options.client(),

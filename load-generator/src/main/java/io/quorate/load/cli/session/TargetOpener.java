@@ -1,5 +1,6 @@
 package io.quorate.load.cli.session;
 
+import io.quorate.load.counter.ExpiringCheck;
 import io.quorate.error.QuorateException;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.cli.option.ClientOptions;
@@ -62,7 +63,10 @@ public final class TargetOpener {
         final AtomicBoolean isOpening = new AtomicBoolean(name.kind() == TargetName.Kind.PLUGIN);
         final Target target = create(
                 name, clients.forGetsOf(workload.mix().maxKeysAtOnce()), showingWarnings(events, isOpening), logs);
-        boolean isConnected = false;
+        if (target instanceof QuorateTarget quorate && workload.ttlMs() > 0) {
+quorate.useAtomicValues();
+}
+boolean isConnected = false;
         try {
             target.connect();
             requireFit(name, target, workload.replay());
@@ -70,6 +74,8 @@ public final class TargetOpener {
             requireCounters(name, target, workload);
             requireMultiGets(name, target, workload);
             requireTtls(name, target, workload);
+requireExpiring(name, workload, OperationType.LOCK, target.hasLocks());
+requireExpiring(name, workload, OperationType.LIMIT, target.hasRateLimits());
             requireHeap(name, workload);
             isConnected = true;
             return target;
@@ -139,7 +145,16 @@ public final class TargetOpener {
         requireHeapForKeys(workload, Counters.BYTES_PER_KEY, "cas or increment", "counters");
     }
 
-    private void requireFit(final TargetName name, final Target target, final @Nullable Replay replay) {
+    private void requireExpiring(final TargetName name, final Workload workload, final OperationType type, final boolean isAble) {
+if (workload.mix().includes(type)) {
+if (!isAble) {
+throw cannotDo(name, workload, type.label() + "s");
+}
+requireHeapForKeys(workload, ExpiringCheck.BYTES_PER_KEY, type.label(), type.label() + "s");
+}
+}
+
+private void requireFit(final TargetName name, final Target target, final @Nullable Replay replay) {
         if (replay == null) {
             return;
         }
@@ -163,7 +178,7 @@ public final class TargetOpener {
     }
 
     private void requireTtls(final TargetName name, final Target target, final Workload workload) {
-        if (workload.ttlMs() == 0) {
+        if (workload.ttlMs() == 0 || (!workload.mix().hasPlainKeys() && !workload.mix().hasCounters())) {
             return;
         }
         if (!target.hasTtls()) {
@@ -225,8 +240,7 @@ public final class TargetOpener {
             return clients.connect(name.text(), reach.dialTimeout(), listener);
         };
         return reach.transportKind() == TransportKind.REDIS
-                ? new RedisReplicas(connection, reach.redisServers())
-                : connection;
+                ? new RedisReplicas(connection, reach.redisServers()) : new NodeReplicas(connection, () -> clients.connectForSpace(name.text()));
     }
 
     private Target quorate(final TargetName name, final QuorateTarget.Cluster cluster, final TargetEvents events) {

@@ -71,8 +71,7 @@ public final class WriteGuard {
     }
 
     /** Refuses nothing. Returns what other runs had written to generated keys; null if it cannot tell. */
-    @Nullable
-    EarlierWrites look(final Workload workload) throws InterruptedException {
+    public @Nullable EarlierWrites look(final Workload workload) throws InterruptedException {
         if (target.promise() == Promise.NONE
                 || workload.replay() != null
                 || !workload.mix().hasPlainKeys()) {

@@ -1,5 +1,9 @@
 package io.quorate.system.load;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import io.quorate.testkit.server.EtcdServers;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.quorate.testkit.server.ServerGroup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -60,7 +64,8 @@ class SharedServerIT {
             final String target = "redis://" + redis.addresses().get(0) + "/3";
             assertOnlyWhatFitsIsWritten(target);
 
-            final Cli.Result filled = load(SHORT + LARGE + " --allow-overflow", target);
+            assertTrue(load(SHORT, target + "?connections=1000").err().contains("could fill"));
+final Cli.Result filled = load(SHORT + LARGE + " --allow-overflow", target);
             assertEquals(ExitCode.CANNOT_CONNECT, filled.exitCode(), filled::toString);
             assertTrue(RedisServers.call(redis, "INFO keyspace").contains("db3:"));
             clean();
@@ -109,6 +114,37 @@ class SharedServerIT {
             assertEquals(
                     "session\n",
                     Cli.run("keys", "--timeout=20s", "--target=" + target).out());
+
+// Each lock leaves records for some minutes, which no estimate counts.
+final Cli.Result stopped = load("run --workload=locks --keys=200k --key-size=200 --closed=32 --warmup=0s --duration=200s --timeout=20s", target);
+assertTrue(stopped.out().contains("result: stopped before a server was full"), stopped::toString);
         }
     }
+
+/** The estimate is too low for these values, and knows nothing of a search's later loads. */
+@ParameterizedTest
+@CsvSource({"load --keys=11500, 2", SHORT + " --keys=11500, 2",
+"search --keys=1 --mix=insert=1 --from=3k --probe=1s --settle=1s --warmup=0s --slo=errors<1%, 1"})
+void shouldStopInTimeWhenALoadNeedsMoreThanEstimated(final String line, final int exitCode) throws Exception {
+assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
+try (ServerProcess redis = RedisServers.start(temp, "--maxmemory", "15500kb", "--maxmemory-policy", "volatile-lru")) {
+RedisServers.call(redis, "SET session mine EX 1000");
+final Cli.Result stopped = load(line + " --value-size=1024", "redis://" + redis.addresses().get(0));
+assertEquals(exitCode, stopped.exitCode(), stopped::toString);
+assertTrue(stopped.toString().contains("the load was stopped"), stopped::toString);
+clean();
+assertEquals("1", RedisServers.call(redis, "DBSIZE"));
+}
+}
+
+@Test
+void shouldLeaveEtcdWritableWhenOverwritesFillItsHistory() throws Exception {
+assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
+try (ServerGroup etcd = EtcdServers.start(1, temp, "http", "--quota-backend-bytes=8000000");
+PluginRun run = PluginRun.start(temp, "etcd://" + etcd.addresses().get(0), "--keys=10", "--value-size=20000", "--duration=60s", "--timeout=20s")) {
+final Cli.Result stopped = run.end();
+assertTrue(stopped.out().contains("stopped before a server was full"), stopped::toString);
+assertTrue(EtcdServers.call(etcd.addresses().get(0), "kv/put", "{\"key\":\"YQ==\"}", "").contains("revision"));
+}
+}
 }

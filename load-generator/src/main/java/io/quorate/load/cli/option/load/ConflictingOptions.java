@@ -18,7 +18,7 @@ final class ConflictingOptions {
     static final Map<String, List<String>> REPLACED;
 
     static {
-        VOID.put("closed", List.of("rate", "steps", "arrival", "ramp", "max-in-flight", "overload"));
+        VOID.put("closed", List.of("rate", "rates", "steps", "arrival", "ramp", "max-in-flight", "overload"));
         VOID.put("steps", List.of("rate"));
         VOID.put("trace", List.of("workload", "mix", "keys", "key-size", "key-dist", "closed", "loaded"));
         VOID.put("speed", List.of("rate", "steps", "arrival", "ramp"));
@@ -26,7 +26,8 @@ final class ConflictingOptions {
         final Map<String, List<String>> replaced = new LinkedHashMap<>(VOID);
         replaced.put("steps", List.of("rate", "closed", "speed"));
         replaced.put("rate", List.of("steps", "closed", "speed"));
-        replaced.put("no-preload", List.of("loaded"));
+        replaced.put("rates", List.of("closed"));
+replaced.put("no-preload", List.of("loaded"));
         replaced.put("workload", List.of("mix", "key-dist"));
         REPLACED = replaced;
     }
@@ -35,7 +36,8 @@ final class ConflictingOptions {
 
     /** Refuses an option that another one makes ineffective; if it has only its default, removes it from the options in effect. */
     static void settle(final CommandSpec command, final Map<String, Object> resolved) {
-        settle(command, VOID.keySet(), resolved);
+        // A sweep of rates ignores the closed loop of a file.
+settle(command, VOID.keySet().stream().filter(name -> !name.equals("closed") || resolved.containsKey(name)).toList(), resolved);
     }
 
     /** Refuses what these options make ineffective, ahead of work that takes long. */

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.option.load;
 
+import java.time.Duration;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.config.ConfigDefaults;
@@ -41,7 +42,7 @@ public final class KeySpaceOptions {
             names = "--workload",
             paramLabel = "NAME|FILE",
             description = "Preset workload: ycsb-a, ycsb-b, ycsb-c, ycsb-d or ycsb-f, with the operation mix, key"
-                    + " distribution and 1,000-byte records of YCSB; read; or write. Or a workload file of YCSB, which"
+                    + " distribution and 1,000-byte records of YCSB; read; write; sessions; rate-limits; or locks. Or a workload file of YCSB, which"
                     + " also sets keys, operations and rate. Other options take precedence. quorate load uses only the"
                     + " value size and a file's number of keys.")
     private @Nullable String preset;
@@ -101,7 +102,7 @@ public final class KeySpaceOptions {
     @Option(
             names = "--allow-overflow",
             description =
-                    "Run a load that does not fit into a server that holds other keys. These may then be evicted, or their"
+                    "Let a load fill a server that holds other keys. These may then be evicted, or their"
                             + " writes refused. Only the command line can allow this.")
     private boolean overflow;
 
@@ -160,7 +161,11 @@ public final class KeySpaceOptions {
         return decided;
     }
 
-    /** Null also for a file, which has become the defaults of the options. */
+Duration presetTtl() {
+return Preset.ttlOf(preset());
+}
+
+/** Null also for a file, which has become the defaults of the options. */
     private @Nullable String preset() {
         return fileRemarks() == null ? preset : null;
     }

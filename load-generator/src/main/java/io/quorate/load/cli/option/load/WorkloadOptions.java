@@ -1,5 +1,6 @@
 package io.quorate.load.cli.option.load;
 
+import java.util.Objects;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.workload.KeyChoice;
@@ -34,7 +35,7 @@ public final class WorkloadOptions {
             description =
                     "Operation mix: weights of get, put, insert, delete, rmw (a read, then a write to the same key),"
                             + " mget (a read of 10 keys; mget:25 reads 25),"
-                            + " and cas and increment on counters (default: get=95,put=5).")
+                            + " cas and increment on counters, lock (take a lock and free it), and limit (count within a window of time) (default: get=95,put=5).")
     private @Nullable String mix;
 
     @Option(
@@ -52,7 +53,7 @@ public final class WorkloadOptions {
             converter = Durations.class,
             description =
                     "Let the values that the load writes expire after this time, for example 30s. It replaces the TTLs of a trace. The keys that"
-                            + " are written before the load do not expire.")
+                            + " are written before the load do not expire. On Quorate, all values are then atomic keys. Locks and limits expire after this time too, by default after 10s.")
     private @Nullable Duration ttl;
 
     @Option(
@@ -85,7 +86,7 @@ public final class WorkloadOptions {
 
     private long ttlMs() {
         if (ttl == null) {
-            return 0;
+return keySpace.presetTtl().toMillis();
         }
         if (ttl.compareTo(LONGEST_TTL) > 0 || ttl.toMillis() < 1) {
             throw new UsageError(
@@ -99,7 +100,8 @@ public final class WorkloadOptions {
         final Map<String, @Nullable Object> decided = keySpace.decided();
         decided.put("mix", planned.mix().toString());
         decided.put("key-dist", planned.keyChoice().toString());
-        return decided;
+        
+return decided;
     }
 
     /**

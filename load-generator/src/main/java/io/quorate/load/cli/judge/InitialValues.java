@@ -1,7 +1,7 @@
-package io.quorate.load.cli.run;
+package io.quorate.load.cli.judge;
 
 /** The origin of the values that keys have before a run. */
-enum InitialValues {
+public enum InitialValues {
     /** The run writes them before the load. */
     WRITTEN,
     /** {@code quorate load} wrote them, and nobody has changed them since. */

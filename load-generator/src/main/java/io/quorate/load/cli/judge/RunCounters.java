@@ -1,4 +1,4 @@
-package io.quorate.load.cli.run;
+package io.quorate.load.cli.judge;
 
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.Gap;
@@ -74,16 +74,15 @@ final class RunCounters {
     }
 
     /** Adds the results to the report and to the lines, and returns the number of violations. */
-    long finish(
-            final RunReport report, final RunSummary summary, final long failedConditions, final List<String> lines) {
+    long finish(final Map<String, Object> sections, final long answeredConditions, final long failedConditions, final List<String> lines) {
         final Map<String, Object> members = new LinkedHashMap<>();
         members.put(CounterText.FAILED_CONDITIONS, failedConditions);
-        lines.addAll(CounterText.conditionLines(failedConditions, summary.operations()));
+        lines.addAll(CounterText.conditionLines(failedConditions, answeredConditions));
         if (isChecked) {
             members.putAll(CounterText.checkMembers(changes, findings, unread));
             lines.addAll(CounterText.checkLines(changes, findings));
         }
-        report.section(CounterText.MEMBER, members);
+        sections.put(CounterText.MEMBER, members);
         return violations();
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.load.cli.run;
+package io.quorate.load.cli.judge;
 
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSettings;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 
 /** The option for checking reads. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
-final class CheckOptions {
+public final class CheckOptions {
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -53,14 +53,18 @@ final class CheckOptions {
                         nowNs);
     }
 
-    /** {@return the mode on the command line or in the configuration, or null} */
-    @Nullable
-    String asked() {
-        return mode == null ? null : mode.label();
-    }
+/** {@return the mode to record} If the target's promise is known only after it connects, that is the one that the user asked for. */
+public @Nullable String inForce(final Workload workload, final @Nullable Promise promise, final TargetName target) {
+if (promise == null) {
+return mode == null ? null : mode.label();
+}
+// With a TTL, Quorate's values are atomic keys.
+final CheckMode chosen = mode(workload, promise != Promise.NONE && workload.ttlMs() > 0 ? Promise.LINEARIZABLE : promise, target);
+return promise == Promise.NONE ? null : chosen.label();
+}
 
     /** Returns the mode in effect for a target with this promise; an impossible one is a usage error. */
-    CheckMode mode(final Workload workload, final Promise promise, final TargetName target) {
+    public CheckMode mode(final Workload workload, final Promise promise, final TargetName target) {
         if (promise == Promise.NONE) {
             // A file may be that of a run against another target.
             if (mode != null

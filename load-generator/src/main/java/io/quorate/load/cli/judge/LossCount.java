@@ -1,5 +1,6 @@
-package io.quorate.load.cli.run;
+package io.quorate.load.cli.judge;
 
+import io.quorate.load.counter.ExpiringCheck;
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.Gap;
 import io.quorate.load.check.LostWrites;
@@ -31,7 +32,8 @@ final class LossCount {
     private final CheckMode mode;
     private final @Nullable RegisterCheck check;
     private final @Nullable RunCounters counters;
-    private int keysReadBack;
+    private final List<ExpiringCheck> expiring;
+private int keysReadBack;
 
     /** Why not all keys have been read back; null if they have, or if that would show nothing. */
     private @Nullable String unread;
@@ -41,7 +43,8 @@ final class LossCount {
             final LoadPlan plan,
             final CheckMode mode,
             final @Nullable RegisterCheck check,
-            final @Nullable RunCounters counters) {
+            final @Nullable RunCounters counters, final List<ExpiringCheck> expiring) {
+this.expiring = expiring;
         this.session = session;
         this.plan = plan;
         this.mode = mode;
@@ -61,7 +64,7 @@ final class LossCount {
     /** What reads have found so far. */
     LostWrites found() {
         final LostWrites plain = check == null ? new LostWrites(0, 0, 0) : check.lostWrites();
-        return new LostWrites(plain.missing(), plain.old(), counters == null ? 0 : counters.undone());
+        return new LostWrites(plain.missing() + expiring.stream().mapToLong(each -> each.findings().undone()).sum(), plain.old(), counters == null ? 0 : counters.undone());
     }
 
     /** What the read-back finds wrong is among the violations of the check. */
@@ -71,7 +74,7 @@ final class LossCount {
         }
         final List<Gap> gaps = gaps();
         if ((check != null && seesLostValues() && check.summary().reads() > 0)
-                || (counters != null && counters.isChecked())) {
+                || (counters != null && counters.isChecked()) || !expiring.isEmpty()) {
             return new Failover.Counted(found(), keysReadBack, unread, !gaps.isEmpty());
         }
         return new Failover.NotCounted(
@@ -96,7 +99,11 @@ final class LossCount {
         if (counters != null) {
             gaps.addAll(counters.gaps());
         }
-        final Replay replay = plan.workload().replay();
+        expiring.forEach(each -> gaps.addAll(each.gaps()));
+if (expiring.isEmpty() && (plan.workload().mix().includes(OperationType.LOCK) || plan.workload().mix().includes(OperationType.LIMIT))) {
+gaps.add(new Gap("locks and limits", "the target may evict them"));
+}
+final Replay replay = plan.workload().replay();
         if (replay != null && replay.trace().keys().oneIn() > 1) {
             gaps.add(new Gap("keys outside the sample", "the trace has too many for the heap"));
         }

@@ -1,23 +1,25 @@
-package io.quorate.load.cli.run;
+package io.quorate.load.cli.judge;
 
+import org.agrona.concurrent.SystemNanoClock;
 import io.quorate.load.record.PluginNodes;
 import io.quorate.load.report.EventLog;
 import io.quorate.target.TargetEvents;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards the events of a run's target once there is a log for them. */
-final class RunEvents implements TargetEvents {
+public final class RunEvents implements TargetEvents {
 
-    private final PluginNodes nodes;
+    private final PluginNodes nodes = new PluginNodes(SystemNanoClock.INSTANCE);
     private volatile @Nullable EventLog log;
     private volatile boolean hasNewPrimary;
     private volatile boolean hasDisconnected;
 
-    RunEvents(final PluginNodes nodes) {
-        this.nodes = nodes;
+    PluginNodes nodes() {
+return nodes;
     }
 
-    void connect(final EventLog newLog) {
+    /** Passes later events on. */
+public void connect(final EventLog newLog) {
         log = newLog;
     }
 
