@@ -1,8 +1,8 @@
 package io.quorate.load.check;
 
-import java.util.Set;
 import io.quorate.load.workload.ValueStamp;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -30,8 +30,8 @@ public final class EarlierWrites {
         return stamp.writeId() < 0 ? Long.MIN_VALUE - stamp.writeId() : stamp.writeId();
     }
 
-/** {@return the runs whose values were found} */
-public Set<Integer> runs() {
-return Set.copyOf(latestByRun.keySet());
-}
+    /** {@return the runs whose values were found} */
+    public Set<Integer> runs() {
+        return Set.copyOf(latestByRun.keySet());
+    }
 }

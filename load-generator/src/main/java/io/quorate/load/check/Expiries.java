@@ -1,7 +1,6 @@
 package io.quorate.load.check;
 
 import java.util.Arrays;
-import java.util.concurrent.TimeUnit;
 
 /**
  * For each key, from when on a read may find nothing because a value has expired.

@@ -86,8 +86,8 @@ public record Gap(String what, String why, long count) {
         return members;
     }
 
-/** {@return the list in {@code run.json}} */
-public static List<Map<String, Object>> membersOf(final List<Gap> gaps) {
-return gaps.stream().map(Gap::members).toList();
-}
+    /** {@return the list in {@code run.json}} */
+    public static List<Map<String, Object>> membersOf(final List<Gap> gaps) {
+        return gaps.stream().map(Gap::members).toList();
+    }
 }

@@ -1,6 +1,5 @@
 package io.quorate.load.check;
 
-import java.util.concurrent.atomic.LongAdder;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.PlannedOperation;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +48,8 @@ public final class RegisterCheck implements OperationCheck {
     private final Register register;
     private final Findings findings;
     private final ThreadLocal<Reading> readings = ThreadLocal.withInitial(Reading::new);
-private final LongAdder unfollowed = new LongAdder();
-private volatile long longestLifeNs = Long.MAX_VALUE;
+    private final LongAdder unfollowed = new LongAdder();
+    private volatile long longestLifeNs = Long.MAX_VALUE;
 
     /**
      * Creates a check of a load that has not begun; of {@link CheckMode#OFF} use {@link OperationCheck#NONE} instead.
@@ -123,7 +123,7 @@ private volatile long longestLifeNs = Long.MAX_VALUE;
         final long number = operation.index();
         final long time = instants.of(nowNs);
         if (number < 0 || !follows(operation)) {
-unfollowed.add(operation.keyIndex() >= register.settings().keyCount() ? 1 : 0);
+            unfollowed.add(operation.keyIndex() >= register.settings().keyCount() ? 1 : 0);
             return 0;
         }
         switch (operation.action()) {
@@ -132,7 +132,8 @@ unfollowed.add(operation.keyIndex() >= register.settings().keyCount() ? 1 : 0);
             }
             case PUT -> register.beginPut(number, operation.keyIndex(), operation.ttlMs(), time);
             case DELETE -> register.beginDelete(number, operation.keyIndex(), time);
-            case RMW, MGET, CAS, INCREMENT, LOCK, LIMIT -> throw new IllegalStateException("a step is a get, a put or a delete");
+            case RMW, MGET, CAS, INCREMENT, LOCK, LIMIT ->
+                throw new IllegalStateException("a step is a get, a put or a delete");
         }
         return time;
     }
@@ -186,32 +187,36 @@ unfollowed.add(operation.keyIndex() >= register.settings().keyCount() ? 1 : 0);
     }
 
     /** {@return how many requests were on keys beyond its settings} */
-public long unfollowed() {
-return unfollowed.sum();
-}
+    public long unfollowed() {
+        return unfollowed.sum();
+    }
 
-/** A search may insert more keys than there is memory for. */
-private boolean follows(final PlannedOperation operation) {
-return operation.isChecked() && operation.keyIndex() < register.settings().keyCount();
-}
+    /** A search may insert more keys than there is memory for. */
+    private boolean follows(final PlannedOperation operation) {
+        return operation.isChecked()
+                && operation.keyIndex() < register.settings().keyCount();
+    }
 
-/** Every put of the load has this TTL, so none of their values may be read long after it. Before the load. */
-public void allPutsExpireAfter(final long ttlMs) {
-if (register.settings().promised() && register.settings().mode().knowsOrder()) {
-longestLifeNs = Lifetimes.longestNs(ttlMs);
-}
-}
+    /** Every put of the load has this TTL, so none of their values may be read long after it. Before the load. */
+    public void allPutsExpireAfter(final long ttlMs) {
+        if (register.settings().promised() && register.settings().mode().knowsOrder()) {
+            longestLifeNs = Lifetimes.longestNs(ttlMs);
+        }
+    }
 
-/** From the acknowledgement to the read's start, so that neither a repeated set nor a pause of the generator can mislead. */
-private boolean isUnexpired(final Reading reading, final PlannedOperation get) {
-if (longestLifeNs == Long.MAX_VALUE || !reading.isStamped() || reading.stamp().run() != register.settings().run() || reading.stamp().writeId() < 0) {
-return false;
-}
-final long began = register.ring().began(get.index());
-return began != Instants.NEVER && began - reading.acknowledged() > longestLifeNs;
-}
+    /** From the acknowledgement to the read's start, so that neither a repeated set nor a pause of the generator can mislead. */
+    private boolean isUnexpired(final Reading reading, final PlannedOperation get) {
+        if (longestLifeNs == Long.MAX_VALUE
+                || !reading.isStamped()
+                || reading.stamp().run() != register.settings().run()
+                || reading.stamp().writeId() < 0) {
+            return false;
+        }
+        final long began = register.ring().began(get.index());
+        return began != Instants.NEVER && began - reading.acknowledged() > longestLifeNs;
+    }
 
-private void endGet(
+    private void endGet(
             final PlannedOperation operation, final long against, final boolean isAbsent, final long nowNs) {
         final Reading reading = readings.get();
         if (!reading.isOf(operation) && !isAbsent) {
@@ -222,7 +227,7 @@ private void endGet(
         final ViolationKind kind;
         if (!isAbsent) {
             final ViolationKind found = register.judgeValue(reading, key, against);
-kind = found == null && isUnexpired(reading, operation) ? ViolationKind.UNEXPIRED : found;
+            kind = found == null && isUnexpired(reading, operation) ? ViolationKind.UNEXPIRED : found;
         } else if (register.mayHaveExpired(key, against, instants.of(nowNs))) {
             kind = null;
         } else {

@@ -24,8 +24,8 @@ public enum ViolationKind {
 
     /** The value was written to another key. */
     MISPLACED,
-/** The value was read long after its TTL had ended. */
-UNEXPIRED;
+    /** The value was read long after its TTL had ended. */
+    UNEXPIRED;
 
     private final String label = name().toLowerCase(Locale.ROOT);
 

@@ -1,14 +1,14 @@
 package io.quorate.load.compare;
 
-import io.quorate.load.health.Stalls;
-import io.quorate.load.warmup.Warmth;
 import com.google.gson.JsonObject;
 import io.quorate.load.check.Gap;
+import io.quorate.load.health.Stalls;
 import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
 import io.quorate.load.verdict.LoadVerdict;
 import io.quorate.load.verdict.SavedVerdict;
 import io.quorate.load.verdict.Trouble;
+import io.quorate.load.warmup.Warmth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,8 +31,8 @@ public final class Evidence {
     private final LoadVerdict candidate;
     private final LoadVerdict both;
     private final int runsPerSide;
-private final List<Stalls> baseStalls;
-private final List<Stalls> candidateStalls;
+    private final List<Stalls> baseStalls;
+    private final List<Stalls> candidateStalls;
 
     /** Reads the results of both sides. */
     public Evidence(final List<RecordedRun> baseRuns, final List<RecordedRun> candidateRuns) {
@@ -40,32 +40,44 @@ private final List<Stalls> candidateStalls;
         this.base = resultOf(baseRuns);
         this.candidate = resultOf(candidateRuns);
         this.baseStalls = stallsOf(baseRuns);
-this.candidateStalls = stallsOf(candidateRuns);
-this.both = base.plus(candidate);
+        this.candidateStalls = stallsOf(candidateRuns);
+        this.both = base.plus(candidate);
         this.runsPerSide = Math.min(baseRuns.size(), candidateRuns.size());
     }
 
     /** Of each generator. */
-private static List<Stalls> stallsOf(final List<RecordedRun> side) {
-return side.stream().map(RecordedRun::json).flatMap(run -> run.has("shards") ? Members.objects(run, "shards").stream() : Stream.of(run))
-.map(run -> stallsIn(run, "load", "lateness").plus(stallsIn(run, "generator", "hiccups"))).toList();
-}
+    private static List<Stalls> stallsOf(final List<RecordedRun> side) {
+        return side.stream()
+                .map(RecordedRun::json)
+                .flatMap(run -> run.has("shards") ? Members.objects(run, "shards").stream() : Stream.of(run))
+                .map(run -> stallsIn(run, "load", "lateness").plus(stallsIn(run, "generator", "hiccups")))
+                .toList();
+    }
 
-private static Stalls stallsIn(final JsonObject run, final String section, final String name) {
-final JsonObject times = Members.object(Members.object(run, section), name);
-final double maxNs = Members.number(times, "maxNs", 0);
-return times.isEmpty() ? Stalls.UNKNOWN : new Stalls(Members.number(times, "p99Ns", maxNs), Members.number(times, "p999Ns", maxNs), maxNs);
-}
+    private static Stalls stallsIn(final JsonObject run, final String section, final String name) {
+        final JsonObject times = Members.object(Members.object(run, section), name);
+        final double maxNs = Members.number(times, "maxNs", 0);
+        return times.isEmpty()
+                ? Stalls.UNKNOWN
+                : new Stalls(Members.number(times, "p99Ns", maxNs), Members.number(times, "p999Ns", maxNs), maxNs);
+    }
 
-/** Stalls only add time. So those of the candidate may feign a regression, and those of the base may hide one. */
-private boolean holdsWithoutStalls(final ComparedMetric compared, final double quantile) {
-final boolean isWorse = compared.judgement() == Judgement.REGRESSION;
-final double share = (isWorse ? candidateStalls : baseStalls).stream().mapToDouble(stalls -> stalls.explainNs(quantile)).max().orElse(Double.POSITIVE_INFINITY) / compared.before();
-return isWorse ? compared.least() - share > compared.tolerance()
-: 1 + compared.most() <= (1 - share) * (compared.judgement() == Judgement.IMPROVED ? 1 : 1 + compared.tolerance());
-}
+    /** Stalls only add time. So those of the candidate may feign a regression, and those of the base may hide one. */
+    private boolean holdsWithoutStalls(final ComparedMetric compared, final double quantile) {
+        final boolean isWorse = compared.judgement() == Judgement.REGRESSION;
+        final double share = (isWorse ? candidateStalls : baseStalls)
+                        .stream()
+                                .mapToDouble(stalls -> stalls.explainNs(quantile))
+                                .max()
+                                .orElse(Double.POSITIVE_INFINITY)
+                / compared.before();
+        return isWorse
+                ? compared.least() - share > compared.tolerance()
+                : 1 + compared.most()
+                        <= (1 - share) * (compared.judgement() == Judgement.IMPROVED ? 1 : 1 + compared.tolerance());
+    }
 
-private static LoadVerdict resultOf(final List<RecordedRun> side) {
+    private static LoadVerdict resultOf(final List<RecordedRun> side) {
         return side.stream().map(run -> SavedVerdict.of(run.json())).reduce(LoadVerdict.CLEAN, LoadVerdict::plus);
     }
 
@@ -91,7 +103,8 @@ private static LoadVerdict resultOf(final List<RecordedRun> side) {
         if (!isSpeed
                 && both.count(Trouble.INVALID_TIMES) == 0
                 && runs.stream().allMatch(RecordedRun::isComplete)
-                && quantile > (double) both.timesHoldUpTo() / LoadVerdict.ALL_TIMES && !holdsWithoutStalls(compared, quantile)) {
+                && quantile > (double) both.timesHoldUpTo() / LoadVerdict.ALL_TIMES
+                && !holdsWithoutStalls(compared, quantile)) {
             return compared.inconclusive("may include stalls of the generator; needs runs on a quieter machine");
         }
         final double worse = isSpeed ? 1 / (1 + compared.most()) - 1 : compared.least();
@@ -116,9 +129,12 @@ private static LoadVerdict resultOf(final List<RecordedRun> side) {
         describe("base runs", base, lines);
         describe("candidate runs", candidate, lines);
         for (final RecordedRun run : runs) {
-Stream.concat(Warmth.lines(Warmth.signsIn(run.json())).stream(), SavedVerdict.remarksOf(run.json()).stream()).forEach(remark -> lines.add(run.folder() + ": " + remark));
-}
-lines.addAll(Gap.lines(both.notChecked()));
+            Stream.concat(
+                            Warmth.lines(Warmth.signsIn(run.json())).stream(),
+                            SavedVerdict.remarksOf(run.json()).stream())
+                    .forEach(remark -> lines.add(run.folder() + ": " + remark));
+        }
+        lines.addAll(Gap.lines(both.notChecked()));
         return lines;
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.load.counter;
 
-import java.util.function.IntFunction;
 import io.quorate.load.workload.Workload;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /**
  * Counts the violations of counters, and passes the first ones on.
@@ -35,11 +35,11 @@ public final class CounterFindings {
      */
     public CounterFindings(final Workload workload, final Consumer<CounterViolation> sink, final long nowNs) {
         this(workload::counterKey, sink, nowNs);
-}
+    }
 
-/** Creates empty findings of locks or limits. */
-public CounterFindings(final IntFunction<byte[]> names, final Consumer<CounterViolation> sink, final long nowNs) {
-this.names = names;
+    /** Creates empty findings of locks or limits. */
+    public CounterFindings(final IntFunction<byte[]> names, final Consumer<CounterViolation> sink, final long nowNs) {
+        this.names = names;
         this.sink = sink;
         this.loadBeganNs = nowNs;
     }

@@ -21,10 +21,10 @@ public record CounterViolation(Kind kind, String key, long number, String detail
         CONDITION,
         /** In the end it has grown by less than the changes applied, or by more than those and the ones in doubt. */
         MISCOUNTED,
-/** A lock was won while another owner had it. */
-TWO_HOLDERS,
-/** A lock or a limit was there long after its TTL had ended. */
-UNEXPIRED;
+        /** A lock was won while another owner had it. */
+        TWO_HOLDERS,
+        /** A lock or a limit was there long after its TTL had ended. */
+        UNEXPIRED;
 
         /** {@return the name in tables and files} */
         public String label() {

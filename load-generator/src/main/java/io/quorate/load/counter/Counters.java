@@ -1,11 +1,11 @@
 package io.quorate.load.counter;
 
-import java.util.EnumSet;
-import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.counter.CounterViolation.Kind;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.workload.OperationType;
+import io.quorate.load.workload.PlannedOperation;
 import io.quorate.target.Outcome;
+import java.util.EnumSet;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
@@ -71,23 +71,28 @@ public final class Counters implements OperationCheck {
 
     /** Returns the number that is known before the change is sent. */
     @Override
-public long begin(final PlannedOperation operation, final long nowNs) {
-return beginChange(operation.keyIndex());
-}
+    public long begin(final PlannedOperation operation, final long nowNs) {
+        return beginChange(operation.keyIndex());
+    }
 
-@Override
-public void onCounter(final PlannedOperation operation, final long token, final long number, final boolean isChanged, final long nowNs) {
-onResult(operation.type(), operation.keyIndex(), token, number, isChanged, nowNs);
-}
+    @Override
+    public void onCounter(
+            final PlannedOperation operation,
+            final long token,
+            final long number,
+            final boolean isChanged,
+            final long nowNs) {
+        onResult(operation.type(), operation.keyIndex(), token, number, isChanged, nowNs);
+    }
 
-@Override
-public void onEnd(final PlannedOperation operation, final long token, final Outcome outcome, final long nowNs) {
-if (!outcome.isSuccess()) {
-onFailure(operation.keyIndex(), outcome);
-}
-}
+    @Override
+    public void onEnd(final PlannedOperation operation, final long token, final Outcome outcome, final long nowNs) {
+        if (!outcome.isSuccess()) {
+            onFailure(operation.keyIndex(), outcome);
+        }
+    }
 
-long beginChange(final int key) {
+    long beginChange(final int key) {
         possible.incrementAndGet(key);
         return known.get(key);
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ClosedPacer extends Sender {
 
     private final ClosedOperations operations;
-private final boolean hasInserts;
+    private final boolean hasInserts;
     private final SlotPool pool;
     private final NanoClock clock;
     private final long measureNs;
@@ -27,7 +27,7 @@ private final boolean hasInserts;
     private final long share;
 
     private final Histogram lateness = Histograms.empty();
-    
+
     /** Includes the attempts that found the {@link #share} used up. */
     private final AtomicLong measured = new AtomicLong();
 
@@ -42,7 +42,7 @@ private final boolean hasInserts;
 
     ClosedPacer(final LoadPlan plan, final int number, final SlotPool pool, final NanoClock clock, final long startNs) {
         this.operations = new ClosedOperations(plan, number);
-this.hasInserts = plan.workload().mix().hasInserts();
+        this.hasInserts = plan.workload().mix().hasInserts();
         this.pool = pool;
         this.clock = clock;
         this.measureNs = startNs + plan.warmupNs();
@@ -88,8 +88,8 @@ this.hasInserts = plan.workload().mix().hasInserts();
     /** Sends the next operation in this slot; false if the load is over. */
     private boolean send(final OperationSlot slot) {
         if (!hasInserts) {
-operations.planNext(slot.plan());
-}
+            operations.planNext(slot.plan());
+        }
         final long sendNs = clock.nanoTime();
         final boolean isMeasured = sendNs - measureNs >= 0;
         if (isOver || sendNs - windowEndNs >= 0) {
@@ -109,11 +109,11 @@ operations.planNext(slot.plan());
         lastSendNs.setRelease(sendNs);
         countSent();
         if (hasInserts) {
-// Only now, so that no new key is left out.
-operations.planNextOfInserts(isMeasured, slot.plan());
-}
-final long beginNs = hasInserts ? clock.nanoTime() : sendNs;
-slot.begin(beginNs, beginNs, isMeasured);
+            // Only now, so that no new key is left out.
+            operations.planNextOfInserts(isMeasured, slot.plan());
+        }
+        final long beginNs = hasInserts ? clock.nanoTime() : sendNs;
+        slot.begin(beginNs, beginNs, isMeasured);
         return true;
     }
 

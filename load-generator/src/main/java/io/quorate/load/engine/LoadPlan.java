@@ -1,10 +1,10 @@
 package io.quorate.load.engine;
 
-import java.util.stream.IntStream;
 import io.quorate.load.workload.Operations;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Schedule;
 import io.quorate.load.workload.Workload;
+import java.util.stream.IntStream;
 
 /**
  * Describes a load.
@@ -13,8 +13,7 @@ import io.quorate.load.workload.Workload;
  * is built, which names the value and the limit.
  */
 public final class LoadPlan {
-private static final long SPARE_DRAWS = 100;
-
+    private static final long SPARE_DRAWS = 100;
 
     private final Workload workload;
     private final Schedule schedule;
@@ -200,26 +199,26 @@ private static final long SPARE_DRAWS = 100;
     /** Which part of {@link #maxInFlight} a pacer has. */
     int capOf(final int pacer) {
         return (int) partOf(maxInFlight, pacer, pacers);
-}
+    }
 
-/** {@return one of so many even parts of a count; the first ones have the remainder} */
-public static long partOf(final long count, final int number, final int parts) {
-return count / parts + (number < count % parts ? 1 : 0);
-}
+    /** {@return one of so many even parts of a count; the first ones have the remainder} */
+    public static long partOf(final long count, final int number, final int parts) {
+        return count / parts + (number < count % parts ? 1 : 0);
+    }
 
-/** {@return this shard's part of the {@link #operations} of a closed loop} */
-public long ownOperations() {
-return partOf(operations, shard, shards);
-}
+    /** {@return this shard's part of the {@link #operations} of a closed loop} */
+    public long ownOperations() {
+        return partOf(operations, shard, shards);
+    }
 
-/** {@return the most operations that can insert keys, all shards together} */
-public long maxInsertingOperations() {
-if (!closed) {
-return schedule.maxArrivals(totalNs());
-}
-// A shard goes on until it has its part, so it may draw beyond the count.
-return operations == Long.MAX_VALUE ? 0 : shards == 1 ? operations : 2 * operations + SPARE_DRAWS * shards;
-}
+    /** {@return the most operations that can insert keys, all shards together} */
+    public long maxInsertingOperations() {
+        if (!closed) {
+            return schedule.maxArrivals(totalNs());
+        }
+        // A shard goes on until it has its part, so it may draw beyond the count.
+        return operations == Long.MAX_VALUE ? 0 : shards == 1 ? operations : 2 * operations + SPARE_DRAWS * shards;
+    }
 
     /** Describes a load. <b>Threads.</b> One. */
     public static final class Builder {
@@ -347,11 +346,14 @@ return operations == Long.MAX_VALUE ? 0 : shards == 1 ? operations : 2 * operati
          */
         public LoadPlan build() {
             final LoadPlan plan = new LoadPlan(this);
-if (closed && shards > 1 && !IntStream.range(0, pacers).allMatch(pacer -> new ClosedOperations(plan, pacer).hasAny())) {
-throw new IllegalArgumentException("shard=" + (shard + 1) + "/" + shards + " owns none of the keys that the load uses: raise --keys, or use fewer shards");
-}
-return plan;
-}
+            if (closed
+                    && shards > 1
+                    && !IntStream.range(0, pacers).allMatch(pacer -> new ClosedOperations(plan, pacer).hasAny())) {
+                throw new IllegalArgumentException("shard=" + (shard + 1) + "/" + shards
+                        + " owns none of the keys that the load uses: raise --keys, or use fewer shards");
+            }
+            return plan;
+        }
 
         private void check() {
             if (warmupNs < 0 || durationNs <= 0 || drainNs < 0) {

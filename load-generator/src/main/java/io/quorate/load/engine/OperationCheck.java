@@ -43,7 +43,12 @@ public interface OperationCheck {
      * @param source holds the value, during the call only
      * @param length how many bytes it has
      */
-    default void onValue(final PlannedOperation operation, final long token, final ByteBuffer source, final int offset, final int length) {}
+    default void onValue(
+            final PlannedOperation operation,
+            final long token,
+            final ByteBuffer source,
+            final int offset,
+            final int length) {}
 
     /**
      * A get or a write has told its version, see {@link io.quorate.target.Target.Completion#onVersion}.
@@ -81,8 +86,9 @@ public interface OperationCheck {
      */
     void onEnd(PlannedOperation operation, long token, Outcome outcome, long nowNs);
 
-/** A try to take a lock has its result. Returns whether to free the lock at once. */
-default boolean onLock(final PlannedOperation operation, final long token, final boolean isAcquired, final long nowNs) {
-return isAcquired;
-}
+    /** A try to take a lock has its result. Returns whether to free the lock at once. */
+    default boolean onLock(
+            final PlannedOperation operation, final long token, final boolean isAcquired, final long nowNs) {
+        return isAcquired;
+    }
 }

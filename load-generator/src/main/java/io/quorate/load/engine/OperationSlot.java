@@ -105,8 +105,8 @@ final class OperationSlot implements Target.Completion {
                 case MGET -> call.multiGet(multiGet.begin(nowNs), plan.parts());
                 case PUT -> put();
                 case DELETE -> delete();
-case LOCK -> call.lock(plan.key(), plan.owner(), plan.ttlMs());
-case LIMIT -> call.incrementInWindow(plan.key(), plan.ttlMs());
+                case LOCK -> call.lock(plan.key(), plan.owner(), plan.ttlMs());
+                case LIMIT -> call.incrementInWindow(plan.key(), plan.ttlMs());
                 case CAS -> call.compareAndSet(plan.key(), token);
                 case INCREMENT -> call.increment(plan.key());
                 case RMW -> throw new IllegalStateException("a step is a get, a put or a delete");
@@ -122,14 +122,14 @@ case LIMIT -> call.incrementInWindow(plan.key(), plan.ttlMs());
     }
 
     private void delete() {
-if (plan.type() == OperationType.LOCK) {
-call.unlock(plan.key(), plan.owner());
-} else {
-call.delete(plan.key());
-}
-}
+        if (plan.type() == OperationType.LOCK) {
+            call.unlock(plan.key(), plan.owner());
+        } else {
+            call.delete(plan.key());
+        }
+    }
 
-private void put() {
+    private void put() {
         if (plan.ttlMs() == 0 || !hasTtls) {
             call.put(plan.key(), plan.value(), plan.valueLength());
         } else {
@@ -174,13 +174,13 @@ private void put() {
     }
 
     @Override
-public void onLock(final boolean isAcquired) {
-if (state == UNDER_WAY && pool.check().onLock(plan, token, isAcquired, pool.nanoTime())) {
-plan.unlockNext();
-}
-}
+    public void onLock(final boolean isAcquired) {
+        if (state == UNDER_WAY && pool.check().onLock(plan, token, isAcquired, pool.nanoTime())) {
+            plan.unlockNext();
+        }
+    }
 
-@Override
+    @Override
     public void onDone(final Outcome outcome, final @Nullable String message) {
         if (!STATE.compareAndSet(this, UNDER_WAY, ENDING)) {
             return;

@@ -78,13 +78,13 @@ public record Failover(
             lines.add("acknowledged writes lost: not counted, because " + unknown.reason());
         }
         lines.addAll(outageLines());
-return lines;
-}
+        return lines;
+    }
 
-/** {@return those about outages and commands} */
-public List<String> outageLines() {
-final List<String> lines = new ArrayList<>();
-if (failedInWarming > 0) {
+    /** {@return those about outages and commands} */
+    public List<String> outageLines() {
+        final List<String> lines = new ArrayList<>();
+        if (failedInWarming > 0) {
             lines.add(String.format(
                     Locale.ROOT, "outage in the warming, before the load: operations failed (%,d)", failedInWarming));
         }

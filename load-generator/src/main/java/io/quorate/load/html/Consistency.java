@@ -1,16 +1,16 @@
 package io.quorate.load.html;
 
-import java.util.stream.Stream;
-import io.quorate.load.verdict.SavedVerdict;
-import java.util.List;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.quorate.load.recorded.Members;
 import io.quorate.load.report.CounterText;
+import io.quorate.load.verdict.SavedVerdict;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Adds the results of the read check, if there was one. */
 final class Consistency {
@@ -43,18 +43,20 @@ final class Consistency {
      */
     static void add(final JsonObject run, final JsonObject data) {
         final JsonObject check = run.get("check") instanceof JsonObject found ? found : null;
-        
+
         final JsonArray facts = new JsonArray();
         long violations = 0;
         if (check != null) {
             facts.addAll(labelled(check, ""));
             violations += violationsOf(check);
         }
-        final List<String> others = Stream.concat(Stream.of(CounterText.MEMBER), SavedVerdict.EXPIRING.stream()).filter(name -> Members.object(run, name).has(VIOLATIONS)).toList();
-for (final String name : others) {
-facts.addAll(labelled(Members.object(run, name), name + ": "));
-violations += violationsOf(Members.object(run, name));
-}
+        final List<String> others = Stream.concat(Stream.of(CounterText.MEMBER), SavedVerdict.EXPIRING.stream())
+                .filter(name -> Members.object(run, name).has(VIOLATIONS))
+                .toList();
+        for (final String name : others) {
+            facts.addAll(labelled(Members.object(run, name), name + ": "));
+            violations += violationsOf(Members.object(run, name));
+        }
         if (check != null || !others.isEmpty()) {
             final JsonObject consistency = new JsonObject();
             consistency.addProperty(VIOLATIONS, violations);

@@ -1,6 +1,5 @@
 package io.quorate.load.html;
 
-import java.util.stream.Collectors;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.quorate.load.recorded.Members;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,12 +49,18 @@ final class RateData {
             addLimits(folders.get(i), one, limits);
             all.add(one);
         }
-        final Set<Boolean> areClosed = all.asList().stream().map(one -> Members.isTrue(one.getAsJsonObject(), "closed")).collect(Collectors.toSet());
-if (areClosed.size() > 1) {
-throw new IOException("sweeps of closed loops and of rates cannot share a chart: report on each kind by itself");
-}
-final JsonObject data = new JsonObject();
-        data.addProperty("title", (areClosed.contains(true) ? "Throughput against concurrency: " : "Latency against rate: ") + String.join(", ", names));
+        final Set<Boolean> areClosed = all.asList().stream()
+                .map(one -> Members.isTrue(one.getAsJsonObject(), "closed"))
+                .collect(Collectors.toSet());
+        if (areClosed.size() > 1) {
+            throw new IOException(
+                    "sweeps of closed loops and of rates cannot share a chart: report on each kind by itself");
+        }
+        final JsonObject data = new JsonObject();
+        data.addProperty(
+                "title",
+                (areClosed.contains(true) ? "Throughput against concurrency: " : "Latency against rate: ")
+                        + String.join(", ", names));
         data.add("sweeps", all);
         data.add("limitsNs", limits);
         return data;
@@ -76,7 +82,7 @@ final JsonObject data = new JsonObject();
                     + " was killed or is still running: its loads so far are in probes.csv");
         }
         json.addProperty("kind", kind);
-json.addProperty("closed", Members.objects(json, "loads").stream().anyMatch(load -> load.has("inFlight")));
+        json.addProperty("closed", Members.objects(json, "loads").stream().anyMatch(load -> load.has("inFlight")));
         json.add("config", MemberText.pairs(Members.object(json, "config")));
         json.remove("environment");
         return json;

@@ -257,7 +257,7 @@ public final class Merge {
         lines.addAll(Warmth.lines(MergedJson.signsOfWarmingUp(shards)));
         lines.addAll(MergedFailover.lines(shards, !verdict.result().notChecked().isEmpty()));
         lines.addAll(MergedJson.remarks(shards));
-lines.addAll(MergedCheck.lines(shards));
+        lines.addAll(MergedCheck.lines(shards));
         lines.addAll(ObjectiveText.lines(judged));
         lines.addAll(verdict.result().lines());
         lines.add("run folder: " + folder + ", exit code " + exitCode());

@@ -1,15 +1,15 @@
 package io.quorate.load.merge;
 
-import java.util.Map;
-import io.quorate.load.verdict.SavedVerdict;
-import java.util.LinkedHashMap;
 import com.google.gson.JsonObject;
 import io.quorate.load.recorded.Members;
 import io.quorate.load.report.CheckText;
 import io.quorate.load.report.CounterText;
+import io.quorate.load.verdict.SavedVerdict;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** What the shards have checked together. */
@@ -48,14 +48,14 @@ final class MergedCheck {
         }
 
         for (final String name : SavedVerdict.EXPIRING) {
-final JsonObject sums = MergedJson.sumOf(shards, name);
-final Map<String, Long> counts = new LinkedHashMap<>();
-sums.keySet().forEach(member -> counts.put(member, count(sums, member)));
-if (counts.remove(VIOLATIONS) != null) {
-lines.add(CounterText.line(name, counts, count(sums, VIOLATIONS)));
-}
-}
-return lines;
+            final JsonObject sums = MergedJson.sumOf(shards, name);
+            final Map<String, Long> counts = new LinkedHashMap<>();
+            sums.keySet().forEach(member -> counts.put(member, count(sums, member)));
+            if (counts.remove(VIOLATIONS) != null) {
+                lines.add(CounterText.line(name, counts, count(sums, VIOLATIONS)));
+            }
+        }
+        return lines;
     }
 
     static long count(final JsonObject parent, final String name) {

@@ -1,7 +1,5 @@
 package io.quorate.load.merge;
 
-import io.quorate.load.verdict.SavedVerdict;
-import java.util.function.Function;
 import static java.util.Comparator.naturalOrder;
 
 import com.google.gson.JsonElement;
@@ -21,6 +19,7 @@ import io.quorate.load.report.RunSummary;
 import io.quorate.load.report.TargetText;
 import io.quorate.load.report.Verdict;
 import io.quorate.load.slo.ObjectiveResult;
+import io.quorate.load.verdict.SavedVerdict;
 import io.quorate.load.warmup.Warmth;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
@@ -102,12 +102,15 @@ final class MergedJson {
         if (!check.isEmpty()) {
             run.put(CheckText.MEMBER, check);
         }
-        run.put(
-                Gap.MEMBER,
-                Gap.membersOf(verdict.result().notChecked()));
-        Stream.concat(Stream.of(CounterText.MEMBER), SavedVerdict.EXPIRING.stream()).filter(name -> !sumOf(shards, name).isEmpty()).forEach(name -> run.put(name, sumOf(shards, name)));
-run.put(SavedVerdict.REMARKS, remarks(shards));
-shards.stream().filter(shard -> shard.json().has(SavedVerdict.NO_SPACE)).findFirst().ifPresent(shard -> run.put(SavedVerdict.NO_SPACE, shard.json().get(SavedVerdict.NO_SPACE)));
+        run.put(Gap.MEMBER, Gap.membersOf(verdict.result().notChecked()));
+        Stream.concat(Stream.of(CounterText.MEMBER), SavedVerdict.EXPIRING.stream())
+                .filter(name -> !sumOf(shards, name).isEmpty())
+                .forEach(name -> run.put(name, sumOf(shards, name)));
+        run.put(SavedVerdict.REMARKS, remarks(shards));
+        shards.stream()
+                .filter(shard -> shard.json().has(SavedVerdict.NO_SPACE))
+                .findFirst()
+                .ifPresent(shard -> run.put(SavedVerdict.NO_SPACE, shard.json().get(SavedVerdict.NO_SPACE)));
         final JsonObject failover = MergedFailover.of(shards);
         if (!failover.isEmpty()) {
             run.put(Failover.MEMBER, failover);
@@ -122,15 +125,17 @@ shards.stream().filter(shard -> shard.json().has(SavedVerdict.NO_SPACE)).findFir
     }
 
     static List<String> remarks(final Collection<Shard> shards) {
-return named(shards, SavedVerdict::remarksOf);
-}
+        return named(shards, SavedVerdict::remarksOf);
+    }
 
-private static List<String> named(final Collection<Shard> shards, final Function<JsonObject, List<String>> lines) {
-return shards.stream().flatMap(shard -> lines.apply(shard.json()).stream().map(line -> shard.name() + ": " + line)).toList();
-}
+    private static List<String> named(final Collection<Shard> shards, final Function<JsonObject, List<String>> lines) {
+        return shards.stream()
+                .flatMap(shard -> lines.apply(shard.json()).stream().map(line -> shard.name() + ": " + line))
+                .toList();
+    }
 
-/** The sums of the shards' numbers in one member; empty if none has it. */
-static JsonObject sumOf(final Collection<Shard> shards, final String member) {
+    /** The sums of the shards' numbers in one member; empty if none has it. */
+    static JsonObject sumOf(final Collection<Shard> shards, final String member) {
         final JsonObject sums = new JsonObject();
         shards.forEach(shard -> Sums.addNumbers(sums, Members.object(shard.json(), member)));
         return sums;

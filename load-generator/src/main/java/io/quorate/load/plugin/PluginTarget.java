@@ -92,16 +92,16 @@ final class PluginTarget implements Target, NodeReporter {
     }
 
     @Override
-public boolean hasLocks() {
-return target.hasLocks();
-}
+    public boolean hasLocks() {
+        return target.hasLocks();
+    }
 
-@Override
-public boolean hasRateLimits() {
-return target.hasRateLimits();
-}
+    @Override
+    public boolean hasRateLimits() {
+        return target.hasRateLimits();
+    }
 
-@Override
+    @Override
     public boolean hasTtls() {
         return target.hasTtls();
     }

@@ -54,8 +54,11 @@ public final class Members {
         return parent.get(name) instanceof JsonPrimitive member && member.isBoolean() && member.getAsBoolean();
     }
 
-/** The items of an array that are strings, without what could steer a terminal. */
-public static List<String> texts(final JsonObject parent, final String name) {
-return array(parent, name).asList().stream().filter(JsonPrimitive.class::isInstance).map(item -> item.getAsString().replaceAll("\\p{Cc}", "?")).toList();
-}
+    /** The items of an array that are strings, without what could steer a terminal. */
+    public static List<String> texts(final JsonObject parent, final String name) {
+        return array(parent, name).asList().stream()
+                .filter(JsonPrimitive.class::isInstance)
+                .map(item -> item.getAsString().replaceAll("\\p{Cc}", "?"))
+                .toList();
+    }
 }

@@ -115,8 +115,8 @@ public final class CheckText {
             text.append(", acknowledged by ").append(seconds(violation.ackNs())).append(" s");
         }
         if (violation.kind() == ViolationKind.UNEXPIRED) {
-text.append(", long after its TTL had ended");
-} else if (violation.newerNs() != Violation.NONE) {
+            text.append(", long after its TTL had ended");
+        } else if (violation.newerNs() != Violation.NONE) {
             text.append(", although a newer write in effect had started at ")
                     .append(seconds(violation.newerNs()))
                     .append(" s");

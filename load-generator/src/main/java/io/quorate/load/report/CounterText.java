@@ -1,16 +1,16 @@
 package io.quorate.load.report;
 
-import io.quorate.load.counter.ExpiringCheck;
-import java.util.TreeMap;
 import io.quorate.load.counter.CounterFindings;
 import io.quorate.load.counter.CounterViolation;
 import io.quorate.load.counter.Counters;
+import io.quorate.load.counter.ExpiringCheck;
 import io.quorate.load.workload.OperationType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -78,38 +78,42 @@ public final class CounterText {
 
     /** Formats the check as text. */
     public static List<String> checkLines(final Counters.Changes changes, final CounterFindings findings) {
-return withExamples(line(changes.applied(), changes.inDoubt(), findings.count()), findings);
-}
+        return withExamples(line(changes.applied(), changes.inDoubt(), findings.count()), findings);
+    }
 
-/** Formats the check of locks or limits as text. */
-public static List<String> checkLines(final ExpiringCheck check) {
-return withExamples(line(check.name(), check.counts(), check.findings().count()), check.findings());
-}
+    /** Formats the check of locks or limits as text. */
+    public static List<String> checkLines(final ExpiringCheck check) {
+        return withExamples(line(check.name(), check.counts(), check.findings().count()), check.findings());
+    }
 
-/** {@return the first line of that check, of one run or of all its shards} */
-public static String line(final String name, final Map<String, Long> counts, final long violations) {
-return "check " + name + ": " + counts.entrySet().stream().map(count -> String.format(Locale.ROOT, "%,d %s, ", count.getValue(), count.getKey())).collect(Collectors.joining()) + textOf(violations);
-}
+    /** {@return the first line of that check, of one run or of all its shards} */
+    public static String line(final String name, final Map<String, Long> counts, final long violations) {
+        return "check " + name + ": "
+                + counts.entrySet().stream()
+                        .map(count -> String.format(Locale.ROOT, "%,d %s, ", count.getValue(), count.getKey()))
+                        .collect(Collectors.joining())
+                + textOf(violations);
+    }
 
-/** Formats that check as JSON. */
-public static Map<String, Object> checkMembers(final ExpiringCheck check) {
-return withFindings(check.counts(), check.findings());
-}
+    /** Formats that check as JSON. */
+    public static Map<String, Object> checkMembers(final ExpiringCheck check) {
+        return withFindings(check.counts(), check.findings());
+    }
 
-private static Map<String, Object> withFindings(final Map<String, Long> counts, final CounterFindings findings) {
-final Map<String, Object> byKind = new LinkedHashMap<>();
-findings.counts().forEach((kind, count) -> byKind.put(kind.label(), count));
-final Map<String, Object> all = new LinkedHashMap<>(counts);
-all.put("violations", findings.count());
-all.put("kinds", byKind);
-return all;
-}
+    private static Map<String, Object> withFindings(final Map<String, Long> counts, final CounterFindings findings) {
+        final Map<String, Object> byKind = new LinkedHashMap<>();
+        findings.counts().forEach((kind, count) -> byKind.put(kind.label(), count));
+        final Map<String, Object> all = new LinkedHashMap<>(counts);
+        all.put("violations", findings.count());
+        all.put("kinds", byKind);
+        return all;
+    }
 
-private static String textOf(final long count) {
-return count == 0 ? "no violations" : String.format(Locale.ROOT, "%,d VIOLATIONS", count);
-}
+    private static String textOf(final long count) {
+        return count == 0 ? "no violations" : String.format(Locale.ROOT, "%,d VIOLATIONS", count);
+    }
 
-private static List<String> withExamples(final String first, final CounterFindings findings) {
+    private static List<String> withExamples(final String first, final CounterFindings findings) {
         final String kinds = findings.counts().entrySet().stream()
                 .map(kind -> String.format(
                         Locale.ROOT, "%,d %s", kind.getValue(), kind.getKey().label()))
@@ -148,7 +152,12 @@ private static List<String> withExamples(final String first, final CounterFindin
                 Locale.ROOT,
                 "  %s: %s %s at %.6f s, but %s",
                 violation.kind().label(),
-                violation.key(), violation.kind() == CounterViolation.Kind.TWO_HOLDERS ? "was won" : violation.kind() == CounterViolation.Kind.UNEXPIRED ? "was there" : "returned " + violation.number(),
+                violation.key(),
+                violation.kind() == CounterViolation.Kind.TWO_HOLDERS
+                        ? "was won"
+                        : violation.kind() == CounterViolation.Kind.UNEXPIRED
+                                ? "was there"
+                                : "returned " + violation.number(),
                 violation.endedNs() / NS_PER_S,
                 violation.detail());
     }
@@ -160,7 +169,8 @@ private static List<String> withExamples(final String first, final CounterFindin
      */
     public static Map<String, Object> checkMembers(
             final Counters.Changes changes, final CounterFindings findings, final @Nullable String unread) {
-        final Map<String, Object> members = withFindings(new TreeMap<>(Map.of("applied", changes.applied(), "inDoubt", changes.inDoubt())), findings);
+        final Map<String, Object> members = withFindings(
+                new TreeMap<>(Map.of("applied", changes.applied(), "inDoubt", changes.inDoubt())), findings);
         if (unread != null) {
             members.put("unread", unread);
         }

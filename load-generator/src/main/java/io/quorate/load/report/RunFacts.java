@@ -32,10 +32,11 @@ public record RunFacts(
         return members;
     }
 
-/** The same, once the command has ended. */
-public Map<String, Object> ofEnded(final String schema, final boolean isInterrupted, final Instant startedAt, final Instant endedAt) {
-final Map<String, Object> members = members(schema, isInterrupted ? "interrupted" : "finished", startedAt);
-members.put("endedAt", endedAt.toString());
-return members;
-}
+    /** The same, once the command has ended. */
+    public Map<String, Object> ofEnded(
+            final String schema, final boolean isInterrupted, final Instant startedAt, final Instant endedAt) {
+        final Map<String, Object> members = members(schema, isInterrupted ? "interrupted" : "finished", startedAt);
+        members.put("endedAt", endedAt.toString());
+        return members;
+    }
 }

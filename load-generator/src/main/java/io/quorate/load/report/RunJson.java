@@ -52,8 +52,7 @@ public final class RunJson {
             final List<Recorded> recorded,
             final Map<String, Object> client,
             final Map<String, Object> more) {
-        final Map<String, Object> run =
-                facts.ofEnded(SCHEMA, summary.result().interrupted(), startedAt, endedAt);
+        final Map<String, Object> run = facts.ofEnded(SCHEMA, summary.result().interrupted(), startedAt, endedAt);
         run.put("verdict", verdict(summary.verdict(), exitCode));
         run.put("load", load(summary));
         run.put("operations", operations(summary.operations(), summary.result().measuredNs()));
@@ -166,10 +165,10 @@ public final class RunJson {
         return SummaryTable.percentileName(percentile).replace(".", "").toLowerCase(Locale.ROOT) + "Ns";
     }
 
-/** {@return the member {@code tags}} */
-public static Map<String, Object> tags(final Map<String, Histogram> totals) {
-final Map<String, Object> members = new LinkedHashMap<>();
-totals.forEach((tag, total) -> members.put(tag, times(total)));
-return members;
-}
+    /** {@return the member {@code tags}} */
+    public static Map<String, Object> tags(final Map<String, Histogram> totals) {
+        final Map<String, Object> members = new LinkedHashMap<>();
+        totals.forEach((tag, total) -> members.put(tag, times(total)));
+        return members;
+    }
 }

@@ -118,8 +118,8 @@ public record RunSummary(
                 .holdingUpTo(isSound ? LoadVerdict.ALL_TIMES : timesHoldUpTo().orElse(0));
     }
 
-/** {@return the number of operations that were never sent, or did not end} */
-public long unanswered() {
-return result.offered() - result.sent() + unfinished();
-}
+    /** {@return the number of operations that were never sent, or did not end} */
+    public long unanswered() {
+        return result.offered() - result.sent() + unfinished();
+    }
 }

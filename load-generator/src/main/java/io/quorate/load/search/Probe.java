@@ -1,6 +1,5 @@
 package io.quorate.load.search;
 
-import io.quorate.load.check.Gap;
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.slo.ResponseTimes;
@@ -22,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Probe(
         Kind kind,
-        double rate, int inFlight,
+        double rate,
+        int inFlight,
         Observed observed,
         List<ObjectiveResult> results,
         Verdict verdict,
@@ -75,14 +75,20 @@ public record Probe(
     }
 
     /** {@return the same results, as those of a closed loop} */
-Probe ofClosedLoop(final int count) {
-return new Probe(kind, ResponseTimes.throughput(observed, null), count, observed, results, verdict, early, invalid, timesHoldUpTo);
-}
+    Probe ofClosedLoop(final int count) {
+        return new Probe(
+                kind,
+                ResponseTimes.throughput(observed, null),
+                count,
+                observed,
+                results,
+                verdict,
+                early,
+                invalid,
+                timesHoldUpTo);
+    }
 
-static LoadVerdict resultOf(final List<Probe> probes) {
-        return probes.stream()
-                .map(Probe::result)
-                .reduce(LoadVerdict.CLEAN, LoadVerdict::plus)
-                ;
+    static LoadVerdict resultOf(final List<Probe> probes) {
+        return probes.stream().map(Probe::result).reduce(LoadVerdict.CLEAN, LoadVerdict::plus);
     }
 }

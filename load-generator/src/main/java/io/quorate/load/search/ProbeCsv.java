@@ -12,8 +12,8 @@ public final class ProbeCsv {
     public static final String HEADER =
             "kind,rate_per_s,seconds,achieved_per_s,due,unanswered,p50_ms,p99_ms,p999_ms,verdict,early";
 
-/** The same for closed loops, whose times are service times. */
-public static final String CLOSED_HEADER = HEADER + ",in_flight";
+    /** The same for closed loops, whose times are service times. */
+    public static final String CLOSED_HEADER = HEADER + ",in_flight";
 
     private static final double NS_PER_MS = 1e6;
     static final double P50 = 50;
@@ -30,19 +30,20 @@ public static final String CLOSED_HEADER = HEADER + ",in_flight";
     public static String row(final Probe probe) {
         final Observed observed = probe.observed();
         return String.format(
-                Locale.ROOT,
-                "%s,%.3f,%.3f,%.3f,%d,%d,%s,%s,%s,%s,%s",
-                lower(probe.kind()),
-                probe.rate(),
-                observed.seconds(),
-                ResponseTimes.throughput(observed, null),
-                ResponseTimes.total(observed, null),
-                ResponseTimes.unanswered(observed, null),
-                ms(observed, P50),
-                ms(observed, P99),
-                ms(observed, P999),
-                lower(probe.verdict()),
-                lower(probe.early())) + (probe.inFlight() > 0 ? "," + probe.inFlight() : "");
+                        Locale.ROOT,
+                        "%s,%.3f,%.3f,%.3f,%d,%d,%s,%s,%s,%s,%s",
+                        lower(probe.kind()),
+                        probe.rate(),
+                        observed.seconds(),
+                        ResponseTimes.throughput(observed, null),
+                        ResponseTimes.total(observed, null),
+                        ResponseTimes.unanswered(observed, null),
+                        ms(observed, P50),
+                        ms(observed, P99),
+                        ms(observed, P999),
+                        lower(probe.verdict()),
+                        lower(probe.early()))
+                + (probe.inFlight() > 0 ? "," + probe.inFlight() : "");
     }
 
     static String lower(final Enum<?> value) {

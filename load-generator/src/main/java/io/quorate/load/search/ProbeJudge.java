@@ -140,22 +140,29 @@ final class ProbeJudge implements EarlyStop {
         final boolean passed = early == Probe.Early.NO ? found.passes() : passedEarly;
         // What passes in spite of the generator's lateness passes. Late starts may cause long times and queues, but no
         // errors.
-        final boolean mayBeLate = early == Probe.Early.QUEUE ? result.stalls().maxNs() > MAX_QUEUED_S / 2 * NS_PER_SECOND
-: results.stream().anyMatch(one -> !one.passed()) && results.stream().allMatch(one -> one.passed() || explains(result, one.objective()));
+        final boolean mayBeLate = early == Probe.Early.QUEUE
+                ? result.stalls().maxNs() > MAX_QUEUED_S / 2 * NS_PER_SECOND
+                : results.stream().anyMatch(one -> !one.passed())
+                        && results.stream().allMatch(one -> one.passed() || explains(result, one.objective()));
         final String invalid = result.invalid() == null && !passed && mayBeLate ? result.doubt() : result.invalid();
         final Probe.Verdict verdict =
                 invalid != null ? Probe.Verdict.INVALID : passed ? Probe.Verdict.PASS : Probe.Verdict.FAIL;
         return new Probe(kind, rate, 0, result.observed(), results, verdict, early, invalid, result.timesHoldUpTo());
     }
 
-/** Whether the load might have met an objective without the generator's stalls. */
-private static boolean explains(final ProbeResult result, final Objective missed) {
-final Observed observed = result.observed();
-final double quantile = 1 - missed.allowedShare();
-return switch (missed.kind()) {
-case TIME -> ResponseTimes.percentile(observed, missed.type(), 100 * quantile) - result.stalls().explainNs(quantile) <= missed.limitNs();
-case THROUGHPUT -> ResponseTimes.throughput(observed, missed.type()) > missed.perSecond() * (1 - result.stalls().maxNs() / NS_PER_SECOND / observed.seconds());
-case ERRORS -> false;
-};
-}
+    /** Whether the load might have met an objective without the generator's stalls. */
+    private static boolean explains(final ProbeResult result, final Objective missed) {
+        final Observed observed = result.observed();
+        final double quantile = 1 - missed.allowedShare();
+        return switch (missed.kind()) {
+            case TIME ->
+                ResponseTimes.percentile(observed, missed.type(), 100 * quantile)
+                                - result.stalls().explainNs(quantile)
+                        <= missed.limitNs();
+            case THROUGHPUT ->
+                ResponseTimes.throughput(observed, missed.type())
+                        > missed.perSecond() * (1 - result.stalls().maxNs() / NS_PER_SECOND / observed.seconds());
+            case ERRORS -> false;
+        };
+    }
 }

@@ -19,7 +19,8 @@ public record ProbeResult(
         @Nullable String invalid,
         @Nullable String doubt,
         boolean interrupted,
-        int timesHoldUpTo, Stalls stalls) {
+        int timesHoldUpTo,
+        Stalls stalls) {
 
     /**
      * Creates the result of a load without doubts about the generator.

@@ -31,8 +31,8 @@ public interface Prober {
      */
     long settle(double rate, Duration measure) throws InterruptedException;
 
-/** {@return by how much the machine's noise may have raised the median of the last light load} */
-default long noiseNs() {
-return 0;
-}
+    /** {@return by how much the machine's noise may have raised the median of the last light load} */
+    default long noiseNs() {
+        return 0;
+    }
 }

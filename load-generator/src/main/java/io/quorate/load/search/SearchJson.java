@@ -53,7 +53,8 @@ public final class SearchJson {
             final Map<String, ? extends @Nullable Object> outcome,
             final List<Probe> probes,
             final LoadVerdict verdict) {
-        final Map<String, @Nullable Object> members = new LinkedHashMap<>(facts.ofEnded(schema(command), INTERRUPTED.equals(outcome.get(END)), startedAt, endedAt));
+        final Map<String, @Nullable Object> members = new LinkedHashMap<>(
+                facts.ofEnded(schema(command), INTERRUPTED.equals(outcome.get(END)), startedAt, endedAt));
         members.putAll(outcome);
         members.put("loads", probes.stream().map(SearchJson::members).toList());
         members.put("findings", verdict.findings());
@@ -100,9 +101,9 @@ public final class SearchJson {
         members.put("kind", ProbeCsv.lower(probe.kind()));
         members.put("ratePerSecond", probe.rate());
         if (probe.inFlight() > 0) {
-members.put("inFlight", probe.inFlight());
-}
-members.put("seconds", observed.seconds());
+            members.put("inFlight", probe.inFlight());
+        }
+        members.put("seconds", observed.seconds());
         members.put("achievedPerSecond", ResponseTimes.throughput(observed, null));
         members.put("due", ResponseTimes.total(observed, null));
         members.put("unanswered", ResponseTimes.unanswered(observed, null));

@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 final class Settling {
 
     private static final int MAX_TRIES = 12;
-    
-/** After so many, a difference that noise can explain is not worth more waiting. */
-private static final int TRIES_AGAINST_NOISE = 3;
 
-private static final double TOLERANCE = 0.2;
+    /** After so many, a difference that noise can explain is not worth more waiting. */
+    private static final int TRIES_AGAINST_NOISE = 3;
+
+    private static final double TOLERANCE = 0.2;
 
     /** Differences below this are the scheduler's. */
     private static final long UNREMARKABLE_NS = TimeUnit.MICROSECONDS.toNanos(100);

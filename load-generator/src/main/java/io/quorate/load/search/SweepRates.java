@@ -43,21 +43,25 @@ public final class SweepRates {
     }
 
     /** Reads counts of operations in flight, in the same forms. Those of a range are rounded. */
-public static List<Integer> parseCounts(final String text, final int most) {
-final String problem = "closed=" + text + " must be whole numbers from 1 to " + most + ": use a list such as 1,8,64, or a range such as 1..512/log10";
-final List<Double> counts;
-try {
-counts = parse(text);
-} catch (final IllegalArgumentException e) {
-throw new IllegalArgumentException(problem, e);
-}
-if (counts.stream().anyMatch(count -> count < 1 || count > most || (count % 1 != 0 && !RANGE.matcher(text).matches()))) {
-throw new IllegalArgumentException(problem);
-}
-return counts.stream().map(count -> (int) Math.round(count)).distinct().toList();
-}
+    public static List<Integer> parseCounts(final String text, final int most) {
+        final String problem = "closed=" + text + " must be whole numbers from 1 to " + most
+                + ": use a list such as 1,8,64, or a range such as 1..512/log10";
+        final List<Double> counts;
+        try {
+            counts = parse(text);
+        } catch (final IllegalArgumentException e) {
+            throw new IllegalArgumentException(problem, e);
+        }
+        if (counts.stream()
+                .anyMatch(count -> count < 1
+                        || count > most
+                        || (count % 1 != 0 && !RANGE.matcher(text).matches()))) {
+            throw new IllegalArgumentException(problem);
+        }
+        return counts.stream().map(count -> (int) Math.round(count)).distinct().toList();
+    }
 
-private static List<Double> logarithmic(final String text, final double low, final double high, final int count) {
+    private static List<Double> logarithmic(final String text, final double low, final double high, final int count) {
         if (count < 2 || count > MOST) {
             throw malformed(text, "the number of rates, " + count + ", must be 2 to " + MOST);
         }

@@ -17,19 +17,22 @@ public final class SweepText {
 
     /** {@return the table's header line} */
     public static String header() {
-return header("rate");
-}
+        return header("rate");
+    }
 
-/** {@return the lines above the table of closed loops} */
-public static List<String> closedHeader() {
-return List.of("CLOSED LOOPS: these are service times, which hide stalls; use --rates for response times", header("in flight"));
-}
+    /** {@return the lines above the table of closed loops} */
+    public static List<String> closedHeader() {
+        return List.of(
+                "CLOSED LOOPS: these are service times, which hide stalls; use --rates for response times",
+                header("in flight"));
+    }
 
-private static String header(final String first) {
+    private static String header(final String first) {
         return String.format(
                 Locale.ROOT,
                 "%11s  %11s  %9s  %9s  %9s  %9s  %s",
-                first, "achieved",
+                first,
+                "achieved",
                 "p50 ms",
                 "p99 ms",
                 "p99.9 ms",

@@ -96,7 +96,7 @@ public final class QuorateTarget implements Target, ReplicaView {
     private final ReplicaEvents replicas;
     private final ClientListener listener;
     private @Nullable QuorateClient client;
-private boolean hasAtomicValues;
+    private boolean hasAtomicValues;
 
     /**
      * Prepares to put a cluster under load.
@@ -167,33 +167,35 @@ private boolean hasAtomicValues;
     }
 
     /** Keeps all values in atomic keys, since only those can expire. Call it before {@link #connect}. */
-public void useAtomicValues() {
-hasAtomicValues = true;
-}
+    public void useAtomicValues() {
+        hasAtomicValues = true;
+    }
 
-@Override
-public boolean hasLocks() {
-return true;
-}
+    @Override
+    public boolean hasLocks() {
+        return true;
+    }
 
-@Override
-public boolean hasRateLimits() {
-return true;
-}
+    @Override
+    public boolean hasRateLimits() {
+        return true;
+    }
 
-@Override
-public boolean hasTtls() {
-return hasAtomicValues;
-}
+    @Override
+    public boolean hasTtls() {
+        return hasAtomicValues;
+    }
 
-@Override
+    @Override
     public boolean hasMultiGets() {
         return true;
     }
 
     @Override
     public Call newCall(final Completion completion) {
-        return hasAtomicValues ? new AtomicKeysCall(client().atomic().async(), completion) : new QuorateCall(client(), completion);
+        return hasAtomicValues
+                ? new AtomicKeysCall(client().atomic().async(), completion)
+                : new QuorateCall(client(), completion);
     }
 
     @Override
@@ -244,14 +246,14 @@ return hasAtomicValues;
     }
 
     /** Keeps the values in plain keys. */
-private static final class QuorateCall extends AtomicKeysCall implements OperationCallback {
+    private static final class QuorateCall extends AtomicKeysCall implements OperationCallback {
 
         private final CallbackQuorateClient client;
         private final Completion completion;
         private final MultiGetCall multiGet;
         private boolean isGet;
 
-        QuorateCall(final QuorateClient client,  final Completion completion) {
+        QuorateCall(final QuorateClient client, final Completion completion) {
             super(client.atomic().async(), completion);
             this.client = client.callbacks();
             this.completion = completion;

@@ -10,20 +10,20 @@ import java.util.stream.Stream;
 /** Reads the result of a run from its {@code run.json}, of any release. What a release did not record counts as not checked. */
 public final class SavedVerdict {
     /** The members of the checks of keys that expire. */
-public static final List<String> EXPIRING = List.of("locks", "limits");
+    public static final List<String> EXPIRING = List.of("locks", "limits");
 
-/** The member that has a run's remarks, as it has printed them. */
-public static final String REMARKS = "remarks";
+    /** The member that has a run's remarks, as it has printed them. */
+    public static final String REMARKS = "remarks";
 
-/** The member that says why a load was stopped for lack of space. */
-public static final String NO_SPACE = "noSpace";
+    /** The member that says why a load was stopped for lack of space. */
+    public static final String NO_SPACE = "noSpace";
 
-private SavedVerdict() {}
+    private SavedVerdict() {}
 
-/** {@return what the run has remarked on beside its result} */
-public static List<String> remarksOf(final JsonObject run) {
-return Members.texts(run, REMARKS);
-}
+    /** {@return what the run has remarked on beside its result} */
+    public static List<String> remarksOf(final JsonObject run) {
+        return Members.texts(run, REMARKS);
+    }
 
     /** {@return the result of a run, of one shard, or of a merged run} */
     public static LoadVerdict of(final JsonObject run) {
@@ -31,7 +31,11 @@ return Members.texts(run, REMARKS);
         final JsonObject check = Members.object(run, "check");
         final JsonObject failover = Members.object(run, "failover");
         final String status = Members.text(Members.object(run, "verdict"), "status");
-        final long violations = sum(check, "violations") + sum(Members.object(run, "counters"), "violations") + EXPIRING.stream().mapToLong(name -> sum(Members.object(run, name), "violations")).sum();
+        final long violations = sum(check, "violations")
+                + sum(Members.object(run, "counters"), "violations")
+                + EXPIRING.stream()
+                        .mapToLong(name -> sum(Members.object(run, name), "violations"))
+                        .sum();
         // The merged runs of early releases have only the exit code.
         final long exitCode = sum(Members.object(run, "verdict"), "exitCode");
         final LoadVerdict found = LoadVerdict.CLEAN
@@ -47,9 +51,10 @@ return Members.texts(run, REMARKS);
                 .with(Trouble.INVALID_TIMES, status.equals("INVALID") || exitCode == ExitCode.RATE_NOT_HELD)
                 .with(
                         Trouble.INTERRUPTED,
-                        (Members.text(run, "state").equals("interrupted") && !run.has(NO_SPACE)) || exitCode == ExitCode.INTERRUPTED)
+                        (Members.text(run, "state").equals("interrupted") && !run.has(NO_SPACE))
+                                || exitCode == ExitCode.INTERRUPTED)
                 .with(Trouble.NO_SPACE, run.has(NO_SPACE))
-.with(Trouble.ABORTED, Members.isTrue(load, "aborted"))
+                .with(Trouble.ABORTED, Members.isTrue(load, "aborted"))
                 .with(Trouble.UNWRITTEN_FILES, Members.array(run, "problems").size())
                 .withOperations(
                         sum(load, "failed", "unfinished", "unsent"),

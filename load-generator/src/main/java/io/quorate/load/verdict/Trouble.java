@@ -24,8 +24,8 @@ public enum Trouble {
     /** The generator could not hold the rate. */
     INVALID_TIMES(ExitCode.RATE_NOT_HELD, "the times are not valid"),
     /** The load was stopped to protect other keys. */
-NO_SPACE(ExitCode.FAILED, "stopped before a server was full"),
-/** By Ctrl-C. */
+    NO_SPACE(ExitCode.FAILED, "stopped before a server was full"),
+    /** By Ctrl-C. */
     INTERRUPTED(ExitCode.INTERRUPTED, "ended early"),
     /** By the in-flight cap. */
     ABORTED(ExitCode.FAILED, "ended early"),

@@ -49,8 +49,8 @@ public record Warmth(@Nullable Warmed warmed, double compilingShare, double gain
         return members;
     }
 
-/** {@return the signs that a saved run has} */
-public static List<String> signsIn(final JsonObject run) {
-return Members.texts(Members.object(run, MEMBER), SIGNS);
-}
+    /** {@return the signs that a saved run has} */
+    public static List<String> signsIn(final JsonObject run) {
+        return Members.texts(Members.object(run, MEMBER), SIGNS);
+    }
 }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  */
 public record Footprint(double keys, double bytes) {
     private static final int DRAWS = 10_000;
-private static final int LOCKS_AT_ONCE = 1_000;
+    private static final int LOCKS_AT_ONCE = 1_000;
 
     /** {@return that of a load with at most so many operations} */
     public static Footprint of(final Workload workload, final boolean isPreloaded, final long operations) {
@@ -35,7 +35,9 @@ private static final int LOCKS_AT_ONCE = 1_000;
                 + (isPreloaded && workload.mix().hasPlainKeys()
                         ? workload.keyCount()
                         : Math.min(workload.keyCount(), (puts - inserts) * scale));
-        final double keys = plain + Math.min(workload.keyCount(), counts * scale) + (workload.mix().includes(OperationType.LOCK) ? Math.min(workload.keyCount(), LOCKS_AT_ONCE) : 0);
+        final double keys = plain
+                + Math.min(workload.keyCount(), counts * scale)
+                + (workload.mix().includes(OperationType.LOCK) ? Math.min(workload.keyCount(), LOCKS_AT_ONCE) : 0);
         return new Footprint(keys, keys * workload.keySize() + plain * meanOf(workload.valueSizes()));
     }
 

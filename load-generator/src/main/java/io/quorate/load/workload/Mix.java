@@ -104,7 +104,8 @@ public final class Mix {
         }
         throw malformed(
                 text,
-                "there is no operation \"" + label + "\": use get, put, insert, delete, rmw, mget, cas, increment, lock or limit");
+                "there is no operation \"" + label
+                        + "\": use get, put, insert, delete, rmw, mget, cas, increment, lock or limit");
     }
 
     private static int weight(final String text, final String label, final String digits) {

@@ -22,10 +22,10 @@ public enum OperationType {
     INCREMENT,
     /** Reads several keys as one operation. */
     MGET,
-/** Tries to take a lock, and frees it if it has won. */
-LOCK,
-/** Adds 1 to a counter that expires, as a rate limit does. */
-LIMIT;
+    /** Tries to take a lock, and frees it if it has won. */
+    LOCK,
+    /** Adds 1 to a counter that expires, as a rate limit does. */
+    LIMIT;
 
     /** How many types there are. */
     public static final int COUNT = 9;
@@ -57,8 +57,8 @@ LIMIT;
         return this == CAS || this == INCREMENT;
     }
 
-/** {@return whether it reads or writes the values of the load} */
-public boolean isOnValue() {
-return !isOnCounter() && this != LOCK && this != LIMIT;
-}
+    /** {@return whether it reads or writes the values of the load} */
+    public boolean isOnValue() {
+        return !isOnCounter() && this != LOCK && this != LIMIT;
+    }
 }

@@ -1,10 +1,10 @@
 package io.quorate.load.workload;
 
-import org.jspecify.annotations.Nullable;
 import io.quorate.load.trace.TraceKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One planned operation of a load: a mutable object that a {@link Workload} refills.
@@ -33,10 +33,10 @@ public final class PlannedOperation {
     private int keyIndex;
     private int valueLength;
     private long ttlMs;
-private long owner;
+    private long owner;
 
-/** What follows the present request, or null. */
-private @Nullable OperationType next;
+    /** What follows the present request, or null. */
+    private @Nullable OperationType next;
 
     private int partCount;
 
@@ -57,34 +57,34 @@ private @Nullable OperationType next;
         type = newType;
         action = newType == OperationType.RMW ? OperationType.GET : newType;
         next = newType == OperationType.RMW ? OperationType.PUT : null;
-keyIndex = newKeyIndex;
+        keyIndex = newKeyIndex;
         valueLength = newValueLength;
         ttlMs = 0;
         partCount = 0;
     }
 
     void renumber(final long newIndex) {
-index = newIndex;
-for (int i = 0; i < partCount; i++) {
-part(i).renumber(newIndex);
-}
-}
+        index = newIndex;
+        for (int i = 0; i < partCount; i++) {
+            part(i).renumber(newIndex);
+        }
+    }
 
-void ownBy(final long newOwner) {
-owner = newOwner;
-}
+    void ownBy(final long newOwner) {
+        owner = newOwner;
+    }
 
-/** {@return the number by which a lock knows its holder} */
-public long owner() {
-return owner;
-}
+    /** {@return the number by which a lock knows its holder} */
+    public long owner() {
+        return owner;
+    }
 
-/** Makes the next step free the lock that it has won. */
-public void unlockNext() {
-next = OperationType.DELETE;
-}
+    /** Makes the next step free the lock that it has won. */
+    public void unlockNext() {
+        next = OperationType.DELETE;
+    }
 
-void expireAfter(final long newTtlMs) {
+    void expireAfter(final long newTtlMs) {
         ttlMs = newTtlMs;
     }
 
@@ -118,20 +118,18 @@ void expireAfter(final long newTtlMs) {
         value = newValue;
     }
 
-
     void leaveUnchecked() {
         keyIndex = UNCHECKED;
     }
 
-
-/** Only the shard that owns a key knows its writes, and can check a read of it. */
-public void leaveOthersPartsUnchecked(final int shard, final int shards) {
-for (int i = 0; i < partCount; i++) {
-if (Workload.owner(part(i).keyIndex(), shards) != shard) {
-part(i).leaveUnchecked();
-}
-}
-}
+    /** Only the shard that owns a key knows its writes, and can check a read of it. */
+    public void leaveOthersPartsUnchecked(final int shard, final int shards) {
+        for (int i = 0; i < partCount; i++) {
+            if (Workload.owner(part(i).keyIndex(), shards) != shard) {
+                part(i).leaveUnchecked();
+            }
+        }
+    }
 
     /** Which of the seed's random numbers are its own. */
     long draw() {
@@ -168,7 +166,7 @@ part(i).leaveUnchecked();
             return false;
         }
         action = next;
-next = null;
+        next = null;
         return true;
     }
 

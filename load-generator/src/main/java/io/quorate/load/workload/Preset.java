@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param valueSizes how long the values are; null if the workload leaves that open
  */
 public record Preset(
-        String name, Mix mix, KeyChoice keyChoice, @Nullable ValueSizes valueSizes, @Nullable Duration ttl) {
+        String name,
+        Mix mix,
+        KeyChoice keyChoice,
+        @Nullable ValueSizes valueSizes,
+        @Nullable Duration ttl) {
     /** Ten fields of 100 bytes. */
     private static final ValueSizes YCSB_RECORD = ValueSizes.fixed(1_000);
 
@@ -30,9 +34,14 @@ public record Preset(
             ycsb("ycsb-f", "get=50,rmw=50", "ycsb-zipf"),
             new Preset("read", Mix.parse("get=100"), KeyChoice.UNIFORM),
             new Preset("write", Mix.parse("put=100"), KeyChoice.UNIFORM),
-new Preset("sessions", Mix.parse("get=80,put=20"), KeyChoice.UNIFORM, ValueSizes.fixed(1_000), Duration.ofMinutes(30)),
-new Preset("rate-limits", Mix.parse("limit=100"), KeyChoice.parse("zipf:0.99")),
-new Preset("locks", Mix.parse("lock=100"), KeyChoice.UNIFORM));
+            new Preset(
+                    "sessions",
+                    Mix.parse("get=80,put=20"),
+                    KeyChoice.UNIFORM,
+                    ValueSizes.fixed(1_000),
+                    Duration.ofMinutes(30)),
+            new Preset("rate-limits", Mix.parse("limit=100"), KeyChoice.parse("zipf:0.99")),
+            new Preset("locks", Mix.parse("lock=100"), KeyChoice.UNIFORM));
 
     /**
      * Creates a workload that leaves the size of values open.
@@ -81,16 +90,20 @@ new Preset("locks", Mix.parse("lock=100"), KeyChoice.UNIFORM));
     }
 
     /** {@return whether a file of that name comes first, as it did in releases without the preset} */
-public static boolean yieldsToFile(final String text) {
-return List.of("sessions", "rate-limits", "locks").contains(text);
-}
+    public static boolean yieldsToFile(final String text) {
+        return List.of("sessions", "rate-limits", "locks").contains(text);
+    }
 
-/** {@return the TTL of the preset of that name; zero if there is none} */
-public static Duration ttlOf(final @Nullable String name) {
-return ALL.stream().filter(preset -> preset.name.equals(name)).findFirst().map(Preset::ttl).orElse(Duration.ZERO);
-}
+    /** {@return the TTL of the preset of that name; zero if there is none} */
+    public static Duration ttlOf(final @Nullable String name) {
+        return ALL.stream()
+                .filter(preset -> preset.name.equals(name))
+                .findFirst()
+                .map(Preset::ttl)
+                .orElse(Duration.ZERO);
+    }
 
-private static String names() {
+    private static String names() {
         return String.join(", ", ALL.stream().map(Preset::name).toList());
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.load.workload;
 
-import java.util.Arrays;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +33,13 @@ public final class Workload {
     private static final String COUNTER_PREFIX = "count";
 
     private static final String LOCK_PREFIX = "lock-";
-private static final String LIMIT_PREFIX = "limit";
-private static final long DEFAULT_WINDOW_MS = 10_000;
+    private static final String LIMIT_PREFIX = "limit";
+    private static final long DEFAULT_WINDOW_MS = 10_000;
 
-/** Scripts of Redis hold no more without loss. */
-private static final int OWNER_BITS = 52;
+    /** Scripts of Redis hold no more without loss. */
+    private static final int OWNER_BITS = 52;
 
-private static final int MAX_KEY_DIGITS = 10;
+    private static final int MAX_KEY_DIGITS = 10;
     private static final int DECIMAL = 10;
     private static final long INSERT_SALT = 0x696E73657274L;
     private static final long LOAD_SALT = 0x6C6F6164L;
@@ -59,16 +59,16 @@ private static final int MAX_KEY_DIGITS = 10;
     private final ValueText valueText;
     private final int keySize;
     private final byte[] plainPrefix;
-    
-/** By the ordinal of the type. */
-private final byte[][] prefixes;
+
+    /** By the ordinal of the type. */
+    private final byte[][] prefixes;
 
     private final int mgetKeys;
     private final long ttlMs;
     private final @Nullable Replay replay;
     private final long firstWriteId;
     private final long firstIndex;
-private final long firstDraw;
+    private final long firstDraw;
     private final boolean isWarming;
 
     /**
@@ -94,13 +94,15 @@ private final long firstDraw;
         this.valueText = new ValueText(builder.seed, builder.compressible);
         this.keySize = builder.keyPrefix.length() + builder.keySize;
         this.plainPrefix = (builder.keyPrefix + KEY_PREFIX).getBytes(StandardCharsets.US_ASCII);
-        this.prefixes = Arrays.stream(OperationType.values()).map(type -> (builder.keyPrefix + prefixOf(type)).getBytes(StandardCharsets.US_ASCII)).toArray(byte[][]::new);
+        this.prefixes = Arrays.stream(OperationType.values())
+                .map(type -> (builder.keyPrefix + prefixOf(type)).getBytes(StandardCharsets.US_ASCII))
+                .toArray(byte[][]::new);
         this.mgetKeys = mix.maxKeysAtOnce();
         this.ttlMs = builder.ttlMs;
         this.replay = builder.replay;
         this.firstWriteId = 0;
         this.firstIndex = 0;
-this.firstDraw = 0;
+        this.firstDraw = 0;
         this.isWarming = false;
     }
 
@@ -122,33 +124,33 @@ this.firstDraw = 0;
         this.replay = other.replay;
         this.firstWriteId = firstWriteId;
         this.firstIndex = firstIndex;
-this.firstDraw = isWarming ? WARMING_DRAWS : firstIndex;
-this.isWarming = isWarming;
-}
+        this.firstDraw = isWarming ? WARMING_DRAWS : firstIndex;
+        this.isWarming = isWarming;
+    }
 
-private static String prefixOf(final OperationType type) {
-return switch (type) {
-case GET, PUT, DELETE, RMW, MGET -> KEY_PREFIX;
-case CAS, INCREMENT -> COUNTER_PREFIX;
-case LOCK -> LOCK_PREFIX;
-case LIMIT -> LIMIT_PREFIX;
-};
-}
+    private static String prefixOf(final OperationType type) {
+        return switch (type) {
+            case GET, PUT, DELETE, RMW, MGET -> KEY_PREFIX;
+            case CAS, INCREMENT -> COUNTER_PREFIX;
+            case LOCK -> LOCK_PREFIX;
+            case LIMIT -> LIMIT_PREFIX;
+        };
+    }
 
-/** {@return the operations that follow so many of these} So its inserts take new keys. */
-public Workload skipping(final long operations) {
-return new Workload(this, firstWriteId, firstIndex + operations, isWarming);
-}
+    /** {@return the operations that follow so many of these} So its inserts take new keys. */
+    public Workload skipping(final long operations) {
+        return new Workload(this, firstWriteId, firstIndex + operations, isWarming);
+    }
 
-/** Gives an outlined operation the write id of another index. */
-public void renumber(final long index, final PlannedOperation outlined) {
-outlined.renumber(firstWriteId + index);
-}
+    /** Gives an outlined operation the write id of another index. */
+    public void renumber(final long index, final PlannedOperation outlined) {
+        outlined.renumber(firstWriteId + index);
+    }
 
-/** {@return how long locks and limits live, in milliseconds} */
-public long windowMs() {
-return ttlMs > 0 ? ttlMs : DEFAULT_WINDOW_MS;
-}
+    /** {@return how long locks and limits live, in milliseconds} */
+    public long windowMs() {
+        return ttlMs > 0 ? ttlMs : DEFAULT_WINDOW_MS;
+    }
 
     /**
      * {@return a workload to run before this one, for any time} It has the same distributions and other draws, so it
@@ -270,9 +272,9 @@ return ttlMs > 0 ? ttlMs : DEFAULT_WINDOW_MS;
     /** Fills in the bytes of key and value, after {@link #outline}. */
     public void fill(final PlannedOperation into) {
         writeKey(prefixes[into.type().ordinal()], into.keyIndex(), into.key());
-if (into.type() == OperationType.LOCK) {
-into.ownBy(1 + (Draws.mix(Draws.mix(runNumber) + into.index()) >>> (Long.SIZE - OWNER_BITS)));
-}
+        if (into.type() == OperationType.LOCK) {
+            into.ownBy(1 + (Draws.mix(Draws.mix(runNumber) + into.index()) >>> (Long.SIZE - OWNER_BITS)));
+        }
         for (int i = 0; i < into.parts(); i++) {
             writeKey(plainPrefix, into.part(i).keyIndex(), into.part(i).key());
         }
@@ -297,12 +299,12 @@ into.ownBy(1 + (Draws.mix(Draws.mix(runNumber) + into.index()) >>> (Long.SIZE - 
      */
     public byte[] counterKey(final int key) {
         return keyOf(OperationType.INCREMENT, key);
-}
+    }
 
-/** Returns the key that operations of a type use. */
-public byte[] keyOf(final OperationType type, final int key) {
-final byte[] bytes = new byte[keySize];
-writeKey(prefixes[type.ordinal()], key, bytes);
+    /** Returns the key that operations of a type use. */
+    public byte[] keyOf(final OperationType type, final int key) {
+        final byte[] bytes = new byte[keySize];
+        writeKey(prefixes[type.ordinal()], key, bytes);
         return bytes;
     }
 

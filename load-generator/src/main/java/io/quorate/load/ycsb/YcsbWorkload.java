@@ -68,9 +68,9 @@ public final class YcsbWorkload {
     public static boolean isFile(final String workload) {
         try {
             if (Preset.yieldsToFile(workload)) {
-return Files.isRegularFile(FileNames.path(workload));
-}
-return !Preset.isName(workload) && !workload.isEmpty() && Files.exists(FileNames.path(workload));
+                return Files.isRegularFile(FileNames.path(workload));
+            }
+            return !Preset.isName(workload) && !workload.isEmpty() && Files.exists(FileNames.path(workload));
         } catch (final IllegalArgumentException e) {
             return false;
         }

@@ -1,10 +1,10 @@
 package io.quorate.load.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ExpiriesTest {
@@ -26,15 +26,15 @@ class ExpiriesTest {
         assertFalse(expiries.explains(0, 12 * SECOND, 99 * SECOND));
     }
 
-@Test
-void shouldFindAViolationOnlyWhenAReadBeginsLongAfterTheTtl() {
-final Script script = new Script(CheckMode.ATOMIC).preloaded();
-script.check.allPutsExpireAfter(1_000);
-// A slow set, which may have been repeated at its end, and a read that a pause has stretched.
-script.put(0, 0, SECOND, 20 * SECOND).get(1, 0, 21 * SECOND, 40 * SECOND, 0);
-assertEquals(0, script.check.summary().violationCount());
+    @Test
+    void shouldFindAViolationOnlyWhenAReadBeginsLongAfterTheTtl() {
+        final Script script = new Script(CheckMode.ATOMIC).preloaded();
+        script.check.allPutsExpireAfter(1_000);
+        // A slow set, which may have been repeated at its end, and a read that a pause has stretched.
+        script.put(0, 0, SECOND, 20 * SECOND).get(1, 0, 21 * SECOND, 40 * SECOND, 0);
+        assertEquals(0, script.check.summary().violationCount());
 
-script.get(2, 0, 41 * SECOND, 42 * SECOND, 0);
-assertEquals(Map.of(ViolationKind.UNEXPIRED, 1L), script.check.summary().violations());
-}
+        script.get(2, 0, 41 * SECOND, 42 * SECOND, 0);
+        assertEquals(Map.of(ViolationKind.UNEXPIRED, 1L), script.check.summary().violations());
+    }
 }

@@ -231,15 +231,16 @@ class ReportBrowserIT {
     }
 
     @Test
-void shouldDrawThroughputAgainstConcurrencyWhenLoopsAreClosed() throws Exception {
-final Path file = sweep("closed", 1).resolve("sweep.json");
-Files.writeString(file, Files.readString(file).replaceAll("\"ratePerSecond\": ([0-9])", "\"inFlight\": $1, $0"));
-final Chromium.Opened page = opened(file.getParent());
-assertSound(page, 2);
-assertTrue(page.dom().contains("highest throughput 4,000/s<"));
-}
+    void shouldDrawThroughputAgainstConcurrencyWhenLoopsAreClosed() throws Exception {
+        final Path file = sweep("closed", 1).resolve("sweep.json");
+        Files.writeString(
+                file, Files.readString(file).replaceAll("\"ratePerSecond\": ([0-9])", "\"inFlight\": $1, $0"));
+        final Chromium.Opened page = opened(file.getParent());
+        assertSound(page, 2);
+        assertTrue(page.dom().contains("highest throughput 4,000/s<"));
+    }
 
-@Test
+    @Test
     void shouldDrawLatencyAgainstRateWhenSweepsAreShownAloneOrTogether() throws Exception {
         final Path fast = sweep("fast", 1);
         final Chromium.Opened alone = opened(fast);

@@ -1,10 +1,10 @@
 package io.quorate.load.search;
 
-import io.quorate.load.health.Stalls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.load.health.Stalls;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.Observed;
 import java.util.List;
@@ -114,7 +114,10 @@ class ProbeJudgeTest {
     void shouldBlameTheTargetWhenOnlyItsErrorsMissAnObjective() {
         counted.second(995, 5);
         final Probe probe = new ProbeJudge(Objective.parse("p99<10ms,errors<0.1%"), PER_SECOND, 20, true)
-                .conclude(Probe.Kind.PROBE, PER_SECOND, new ProbeResult(counted, null, "it was late", false, 90, Stalls.UNKNOWN));
+                .conclude(
+                        Probe.Kind.PROBE,
+                        PER_SECOND,
+                        new ProbeResult(counted, null, "it was late", false, 90, Stalls.UNKNOWN));
 
         assertEquals(Probe.Verdict.FAIL, probe.verdict());
     }
@@ -192,10 +195,21 @@ class ProbeJudgeTest {
         return misses;
     }
 
-@ParameterizedTest
-@CsvSource({"p99<500us, 1e5, FAIL", "p99<500us, 1e6, INVALID", "throughput>1100, 1e7, FAIL", "throughput>1100, 2e8, INVALID"})
-void shouldExcuseAMissOnlyWhenStallsCanExplainIt(final String objective, final double stallNs, final Probe.Verdict expected) {
-final ProbeResult result = new ProbeResult(counted.second(PER_SECOND, 0), null, "late", false, 0, new Stalls(stallNs, stallNs, stallNs));
-assertEquals(expected, new ProbeJudge(Objective.parse(objective), PER_SECOND, 20, true).conclude(Probe.Kind.PROBE, PER_SECOND, result).verdict());
-}
+    @ParameterizedTest
+    @CsvSource({
+        "p99<500us, 1e5, FAIL",
+        "p99<500us, 1e6, INVALID",
+        "throughput>1100, 1e7, FAIL",
+        "throughput>1100, 2e8, INVALID"
+    })
+    void shouldExcuseAMissOnlyWhenStallsCanExplainIt(
+            final String objective, final double stallNs, final Probe.Verdict expected) {
+        final ProbeResult result = new ProbeResult(
+                counted.second(PER_SECOND, 0), null, "late", false, 0, new Stalls(stallNs, stallNs, stallNs));
+        assertEquals(
+                expected,
+                new ProbeJudge(Objective.parse(objective), PER_SECOND, 20, true)
+                        .conclude(Probe.Kind.PROBE, PER_SECOND, result)
+                        .verdict());
+    }
 }

@@ -1,7 +1,7 @@
 package io.quorate.load.search;
 
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,7 +28,7 @@ class RateSearchTest {
     private DoublePredicate invalid = rate -> false;
     private DoublePredicate interrupted = rate -> false;
     private int badSettles;
-private long noiseNs;
+    private long noiseNs;
 
     private final Prober prober = new Prober() {
         @Override
@@ -50,11 +50,11 @@ private long noiseNs;
         }
 
         @Override
-public long noiseNs() {
-return noiseNs;
-}
+        public long noiseNs() {
+            return noiseNs;
+        }
 
-@Override
+        @Override
         public long settle(final double rate, final Duration measure) {
             calls.add("settle");
             if (told.size() == 1 && badSettles > 0) {
@@ -341,10 +341,13 @@ return noiseNs;
         assertTrue(refused.getMessage().contains(problem), refused.getMessage());
     }
 
-@Test
-void shouldGoOnWhenNoiseExplainsThatTheTargetSeemsSlower() throws InterruptedException {
-badSettles = 100;
-noiseNs = BASELINE_NS / 5;
-assertNull(new Sweep(List.of(1.0, 2.0), List.of(), Duration.ofSeconds(1), Duration.ofSeconds(1), prober, told::add).run().reason());
-}
+    @Test
+    void shouldGoOnWhenNoiseExplainsThatTheTargetSeemsSlower() throws InterruptedException {
+        badSettles = 100;
+        noiseNs = BASELINE_NS / 5;
+        assertNull(
+                new Sweep(List.of(1.0, 2.0), List.of(), Duration.ofSeconds(1), Duration.ofSeconds(1), prober, told::add)
+                        .run()
+                        .reason());
+    }
 }

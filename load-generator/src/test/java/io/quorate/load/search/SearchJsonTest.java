@@ -103,7 +103,10 @@ class SearchJsonTest {
     private static Probe probe(final Probe.Kind kind, final double rate, final long answered, final long unanswered) {
         final Counted counted = new Counted().second(answered, unanswered);
         return new Probe(
-                kind, rate, 0, counted,
+                kind,
+                rate,
+                0,
+                counted,
                 OBJECTIVES.stream().map(objective -> objective.judge(counted)).toList(),
                 Probe.Verdict.PASS,
                 Probe.Early.NO,

@@ -47,12 +47,14 @@ class SweepRatesTest {
         assertTrue(refused.getMessage().contains("1k..50k/log10"), refused.getMessage());
     }
 
-@Test
-void shouldReadCountsOnlyWhenTheyAreWholeAndInRange() {
-assertEquals(List.of(1, 8, 64, 512), SweepRates.parseCounts("1..512/log4", 1_000));
-assertEquals(List.of(8, 1_000), SweepRates.parseCounts("8,1k", 1_000));
-for (final String wrong : List.of("", "0", "1.5", "1001", "1,,2")) {
-assertTrue(assertThrows(IllegalArgumentException.class, () -> SweepRates.parseCounts(wrong, 1_000)).getMessage().startsWith("closed=" + wrong));
-}
-}
+    @Test
+    void shouldReadCountsOnlyWhenTheyAreWholeAndInRange() {
+        assertEquals(List.of(1, 8, 64, 512), SweepRates.parseCounts("1..512/log4", 1_000));
+        assertEquals(List.of(8, 1_000), SweepRates.parseCounts("8,1k", 1_000));
+        for (final String wrong : List.of("", "0", "1.5", "1001", "1,,2")) {
+            assertTrue(assertThrows(IllegalArgumentException.class, () -> SweepRates.parseCounts(wrong, 1_000))
+                    .getMessage()
+                    .startsWith("closed=" + wrong));
+        }
+    }
 }

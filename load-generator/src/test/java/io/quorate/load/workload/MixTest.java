@@ -29,7 +29,15 @@ class MixTest {
             observed[mix.choose(Draws.bits(9, i, Draws.TYPE)).ordinal()]++;
         }
         final double statistic = ChiSquare.of(observed, new double[] {
-            .5 * count, .15 * count, .05 * count, .05 * count, .05 * count, .05 * count, .05 * count, .05 * count, .05 * count
+            .5 * count,
+            .15 * count,
+            .05 * count,
+            .05 * count,
+            .05 * count,
+            .05 * count,
+            .05 * count,
+            .05 * count,
+            .05 * count
         });
         assertTrue(statistic < ChiSquare.limit(8), () -> "chi square " + statistic);
     }

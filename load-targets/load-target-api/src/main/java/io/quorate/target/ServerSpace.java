@@ -9,6 +9,6 @@ package io.quorate.target;
  * @param share which part of a load's keys it gets, from 0 to 1
  */
 public record ServerSpace(String server, long freeBytes, long keyCount, double share) {
-/** The count of a server that must never be filled, whatever keys it holds. */
-public static final long UNKNOWN_KEYS = -1;
+    /** The count of a server that must never be filled, whatever keys it holds. */
+    public static final long UNKNOWN_KEYS = -1;
 }

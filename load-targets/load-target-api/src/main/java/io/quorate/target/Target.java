@@ -75,16 +75,16 @@ public interface Target extends AutoCloseable {
     }
 
     /** {@return whether {@link Call#lock} and {@link Call#unlock} work; false by default} */
-default boolean hasLocks() {
-return false;
-}
+    default boolean hasLocks() {
+        return false;
+    }
 
-/** {@return whether {@link Call#incrementInWindow} works; false by default} */
-default boolean hasRateLimits() {
-return false;
-}
+    /** {@return whether {@link Call#incrementInWindow} works; false by default} */
+    default boolean hasRateLimits() {
+        return false;
+    }
 
-/**
+    /**
      * Creates a call. The engine uses it for one operation after another, and creates one per operation in flight.
      *
      * @param completion receives the end of each operation
@@ -202,9 +202,9 @@ return false;
          * @param key the counter
          * @param windowMs its time to live, in milliseconds
          */
-default void incrementInWindow(final byte[] key, final long windowMs) {
-throw new UnsupportedOperationException("this target has no rate limits");
-}
+        default void incrementInWindow(final byte[] key, final long windowMs) {
+            throw new UnsupportedOperationException("this target has no rate limits");
+        }
 
         /**
          * Begins one try to take a lock. It calls {@link Completion#onLock}, and ends as {@link Outcome#OK} also if the lock was
@@ -214,9 +214,9 @@ throw new UnsupportedOperationException("this target has no rate limits");
          * @param owner a positive number that no other try has
          * @param ttlMs when the lock frees itself, in milliseconds
          */
-default void lock(final byte[] key, final long owner, final long ttlMs) {
-throw new UnsupportedOperationException("this target has no locks");
-}
+        default void lock(final byte[] key, final long owner, final long ttlMs) {
+            throw new UnsupportedOperationException("this target has no locks");
+        }
 
         /**
          * Begins to free a lock, if it still has this owner. Called only if {@link Target#hasLocks()}.
@@ -224,9 +224,9 @@ throw new UnsupportedOperationException("this target has no locks");
          * @param key the lock
          * @param owner as it was passed to {@link #lock}
          */
-default void unlock(final byte[] key, final long owner) {
-throw new UnsupportedOperationException("this target has no locks");
-}
+        default void unlock(final byte[] key, final long owner) {
+            throw new UnsupportedOperationException("this target has no locks");
+        }
     }
 
     /** Receives the end of a call's operation. */
@@ -276,7 +276,7 @@ throw new UnsupportedOperationException("this target has no locks");
          *
          * @param acquired false if another owner has the lock
          */
-default void onLock(final boolean acquired) {}
+        default void onLock(final boolean acquired) {}
 
         /**
          * Ends the operation. Called exactly once per operation, no later than shortly after {@link TargetConfig#timeout}, on any thread,

@@ -1,9 +1,5 @@
 package io.quorate.etcd;
 
-import java.util.Objects;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.KeyManager;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
@@ -18,8 +14,12 @@ import java.lang.System.Logger.Level;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** What connections to etcd trust and show. Reads the files again on request, since a node outlives its certificates. Thread-safe. */
@@ -45,13 +45,16 @@ final class EtcdCredentials {
     }
 
     SSLContext ofHttp() throws GeneralSecurityException {
-final Managers held = Objects.requireNonNull(managers);
-final SSLContext context = SSLContext.getInstance("TLS");
-context.init(held.files().identity() == null ? null : new KeyManager[] {held.keys()}, held.files().trusted() == null ? null : new TrustManager[] {held.trust()}, null);
-return context;
-}
+        final Managers held = Objects.requireNonNull(managers);
+        final SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                held.files().identity() == null ? null : new KeyManager[] {held.keys()},
+                held.files().trusted() == null ? null : new TrustManager[] {held.trust()},
+                null);
+        return context;
+    }
 
-/** Takes the present files for the next connections. On another thread, since callers must not wait for a disk. */
+    /** Takes the present files for the next connections. On another thread, since callers must not wait for a disk. */
     void renewSoon() {
         final Managers renewed = managers;
         if (renewed != null && isRenewing.compareAndSet(false, true)) {

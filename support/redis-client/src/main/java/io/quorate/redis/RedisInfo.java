@@ -27,11 +27,11 @@ public final class RedisInfo {
     }
 
     /** {@return what a later reply to {@code INFO} tells} */
-public static RedisInfo parse(final String text) {
-return new RedisInfo(text, null);
-}
+    public static RedisInfo parse(final String text) {
+        return new RedisInfo(text, null);
+    }
 
-/** {@return whether the server told anything: a user without the right to {@code INFO} learns nothing} */
+    /** {@return whether the server told anything: a user without the right to {@code INFO} learns nothing} */
     public boolean isKnown() {
         return !fields.isEmpty();
     }

@@ -311,18 +311,19 @@ class CompareCommandTest {
     }
 
     @ParameterizedTest
-@CsvSource({"1, 1000, 1", "1000, 1, 0", "1, 3, 6", "3, 1, 6"})
-void shouldJudgeAChangeWhenStallsCannotExplainIt(final double before, final double after, final int exitCode) throws IOException {
-final List<String> runs = List.of(gets("base", 1, before), gets("candidate", 2, after));
-for (final String run : runs) {
-add(run, "verdict", "{status: SUSPECT}");
-add(run, "generator", "{hiccups: {maxNs: 10000000}}");
-}
-final Cli.Result result = Cli.run("compare", "--fail-if=rt.p99>5%", runs.get(0), runs.get(1));
-assertEquals(exitCode, result.exitCode(), result::toString);
-}
+    @CsvSource({"1, 1000, 1", "1000, 1, 0", "1, 3, 6", "3, 1, 6"})
+    void shouldJudgeAChangeWhenStallsCannotExplainIt(final double before, final double after, final int exitCode)
+            throws IOException {
+        final List<String> runs = List.of(gets("base", 1, before), gets("candidate", 2, after));
+        for (final String run : runs) {
+            add(run, "verdict", "{status: SUSPECT}");
+            add(run, "generator", "{hiccups: {maxNs: 10000000}}");
+        }
+        final Cli.Result result = Cli.run("compare", "--fail-if=rt.p99>5%", runs.get(0), runs.get(1));
+        assertEquals(exitCode, result.exitCode(), result::toString);
+    }
 
-@Test
+    @Test
     void shouldAskForMoreRunsWhenABusyMachineCanExplainTheChange() throws IOException {
         final String base = gets("base", 1, 1);
         final String slower = gets("slower", 2, 1.5);

@@ -172,7 +172,7 @@ class NoHarmTest {
         RUN + " --mix=insert=1",
         RUN + " --value-size=8",
         RUN + " --shard=2/2",
-RUN + " --closed=4 --mix=insert=1 --shard=2/2",
+        RUN + " --closed=4 --mix=insert=1 --shard=2/2",
         "load",
         "load --shard=1/2 --keys=1k",
         "sweep --rates=50 --duration=1s --warmup=0s --workload=ycsb-d",
@@ -204,19 +204,21 @@ RUN + " --closed=4 --mix=insert=1 --shard=2/2",
     }
 
     @ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
             run --closed=8 --pacers=2 --ops=1001 --warmup=200ms                          | 1001
             run --closed=8 --shard=2/2 --ops=1001 --warmup=0s                            | 500
             sweep --rates=100,200 --duration=1s --settle=1s --warmup=0s --arrival=constant | 495
             """)
-void shouldWriteANewKeyWhenAnyLoadInserts(final String line, final int inserts) {
-ran(line + " --keys=10 --mix=insert=1");
-final long added = keys().stream().filter(key -> key.compareTo("load-0000000010") >= 0).count();
-assertTrue(line.startsWith("run") ? added == inserts : added >= inserts, added + " new keys");
-}
+    void shouldWriteANewKeyWhenAnyLoadInserts(final String line, final int inserts) {
+        ran(line + " --keys=10 --mix=insert=1");
+        final long added = keys().stream()
+                .filter(key -> key.compareTo("load-0000000010") >= 0)
+                .count();
+        assertTrue(line.startsWith("run") ? added == inserts : added >= inserts, added + " new keys");
+    }
 
-@Test
-void shouldRemoveNothingWhenTheRunOnlyRead() {
+    @Test
+    void shouldRemoveNothingWhenTheRunOnlyRead() {
         ran("load --keys=5k --value-size=8");
         ran(RUN + " --no-preload --mix=get=1 --value-size=8");
 

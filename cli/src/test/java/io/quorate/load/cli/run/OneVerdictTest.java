@@ -1,8 +1,5 @@
 package io.quorate.load.cli.run;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each kind of trouble under each command. The command names it, or says that it did not check. */
 @Tag("slow")
@@ -128,53 +128,64 @@ class OneVerdictTest {
     }
 
     @Test
-void shouldRepeatARunsRemarksWhenItIsMergedOrCompared() {
-final String remark = "ended the load before --ops";
-for (final Cli.Result result : List.of(load("run", "loses", "--mix=get=1 --ops=1k --shard=1/1", SHORT, out("run")),
-call("merge", in("all"), in("run")), call("compare --allow-mismatch", in("run"), in("all")))) {
-assertTrue(result.out().contains(remark) && result.out().contains("outage at "), result::toString);
-}
-}
+    void shouldRepeatARunsRemarksWhenItIsMergedOrCompared() {
+        final String remark = "ended the load before --ops";
+        for (final Cli.Result result : List.of(
+                load("run", "loses", "--mix=get=1 --ops=1k --shard=1/1", SHORT, out("run")),
+                call("merge", in("all"), in("run")),
+                call("compare --allow-mismatch", in("run"), in("all")))) {
+            assertTrue(result.out().contains(remark) && result.out().contains("outage at "), result::toString);
+        }
+    }
 
-/** A command, and its exit code if that is not 0. A run has the folder {@code a}, {@code b}, or that of the load. */
-@ParameterizedTest
-@ValueSource(strings = {
-"load; load; run load; verify load; verify load; load; verify load 2; clean load; clean load; load; run a",
-"load; clean load; load; run a; run b; verify b; verify a 2; clean b; verify b 2; load",
-"load; clean load; run a; run a 2; verify a; clean a; clean a; run b; verify b",
-"load; run far/a; run away/b; load; load"})
-void shouldNotBlameAHealthyServerWhenAScriptRepeatsCommands(final String script) {
-final String servers = String.join(" ", plugin, KEYS, target("silent"));
-for (final String step : script.split("; ", -1)) {
-final String[] words = step.split(" ", -1);
-expect(words.length > 2 ? words[2] : "0", null, switch (words[0]) {
-case "load" -> call("load", servers, out("load"));
-case "run" -> call("run --loaded --mix=get=2,put=2,delete=1", servers, SHORT, out(words[1]));
-default -> call(words[0], plugin, in(words[1]));
-});
-}
-}
+    /** A command, and its exit code if that is not 0. A run has the folder {@code a}, {@code b}, or that of the load. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "load; load; run load; verify load; verify load; load; verify load 2; clean load; clean load; load; run a",
+                "load; clean load; load; run a; run b; verify b; verify a 2; clean b; verify b 2; load",
+                "load; clean load; run a; run a 2; verify a; clean a; clean a; run b; verify b",
+                "load; run far/a; run away/b; load; load"
+            })
+    void shouldNotBlameAHealthyServerWhenAScriptRepeatsCommands(final String script) {
+        final String servers = String.join(" ", plugin, KEYS, target("silent"));
+        for (final String step : script.split("; ", -1)) {
+            final String[] words = step.split(" ", -1);
+            expect(
+                    words.length > 2 ? words[2] : "0",
+                    null,
+                    switch (words[0]) {
+                        case "load" -> call("load", servers, out("load"));
+                        case "run" -> call("run --loaded --mix=get=2,put=2,delete=1", servers, SHORT, out(words[1]));
+                        default -> call(words[0], plugin, in(words[1]));
+                    });
+        }
+    }
 
-@Test
-void shouldFindNoViolationWhenAClosedLoopInsertsAfterItsWarmup() {
-expect("0", null, load("run", "silent", "--closed=8 --ops=20k --mix=insert=1,put=4,mget=5 --warmup=20ms", out("run")));
-}
+    @Test
+    void shouldFindNoViolationWhenAClosedLoopInsertsAfterItsWarmup() {
+        expect(
+                "0",
+                null,
+                load("run", "silent", "--closed=8 --ops=20k --mix=insert=1,put=4,mget=5 --warmup=20ms", out("run")));
+    }
 
-@Test
-void shouldBlameTheServerWhenItGoesBackToBeforeTheLoad() {
-final String servers = String.join(" ", plugin, KEYS, target("silent"));
-final String store = "quorate-test-failover-[verdict" + NAMES.get() + ":7]";
-expect("0", null, call("run", servers, SHORT, out("first")));
-final Map<?, ?> snapshot = new ConcurrentHashMap<>((Map<?, ?>) System.getProperties().get(store));
-expect("0", null, call("load", servers, out("load")));
-expect("0", null, call("run --loaded --mix=get=1", servers, SHORT, out("reads")));
-System.getProperties().put(store, snapshot);
+    @Test
+    void shouldBlameTheServerWhenItGoesBackToBeforeTheLoad() {
+        final String servers = String.join(" ", plugin, KEYS, target("silent"));
+        final String store = "quorate-test-failover-[verdict" + NAMES.get() + ":7]";
+        expect("0", null, call("run", servers, SHORT, out("first")));
+        final Map<?, ?> snapshot =
+                new ConcurrentHashMap<>((Map<?, ?>) System.getProperties().get(store));
+        expect("0", null, call("load", servers, out("load")));
+        expect("0", null, call("run --loaded --mix=get=1", servers, SHORT, out("reads")));
+        System.getProperties().put(store, snapshot);
 
-expect("4", "violation", call("load", servers, out("load")));
-expect("4", "violation", call("run --loaded", servers, SHORT, out("last")));
-}
+        expect("4", "violation", call("load", servers, out("load")));
+        expect("4", "violation", call("run --loaded", servers, SHORT, out("last")));
+    }
 
-@Test
+    @Test
     void shouldCallNoKeyMissingWhenARunHasReplacedLoadedValues() {
         final String servers = String.join(" ", plugin, KEYS, target("silent-allkeys"));
         expect("0", null, call("load", servers, out("load")));

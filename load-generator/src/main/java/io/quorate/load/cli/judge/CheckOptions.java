@@ -53,15 +53,16 @@ public final class CheckOptions {
                         nowNs);
     }
 
-/** {@return the mode to record} If the target's promise is known only after it connects, that is the one that the user asked for. */
-public @Nullable String inForce(final Workload workload, final @Nullable Promise promise, final TargetName target) {
-if (promise == null) {
-return mode == null ? null : mode.label();
-}
-// With a TTL, Quorate's values are atomic keys.
-final CheckMode chosen = mode(workload, promise != Promise.NONE && workload.ttlMs() > 0 ? Promise.LINEARIZABLE : promise, target);
-return promise == Promise.NONE ? null : chosen.label();
-}
+    /** {@return the mode to record} If the target's promise is known only after it connects, that is the one that the user asked for. */
+    public @Nullable String inForce(final Workload workload, final @Nullable Promise promise, final TargetName target) {
+        if (promise == null) {
+            return mode == null ? null : mode.label();
+        }
+        // With a TTL, Quorate's values are atomic keys.
+        final CheckMode chosen = mode(
+                workload, promise != Promise.NONE && workload.ttlMs() > 0 ? Promise.LINEARIZABLE : promise, target);
+        return promise == Promise.NONE ? null : chosen.label();
+    }
 
     /** Returns the mode in effect for a target with this promise; an impossible one is a usage error. */
     public CheckMode mode(final Workload workload, final Promise promise, final TargetName target) {

@@ -1,50 +1,62 @@
 package io.quorate.load.cli.judge;
 
-import io.quorate.load.check.RegisterCheck;
-import io.quorate.target.Eviction;
-import java.util.Map;
-import io.quorate.load.record.Outage;
+import io.quorate.load.check.CheckMode;
+import io.quorate.load.check.CheckSummary;
 import io.quorate.load.check.EarlierWrites;
-import io.quorate.load.workload.Workload;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import io.quorate.load.check.Gap;
-import java.io.IOException;
-import io.quorate.load.report.CounterText;
+import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.cli.session.LoadSession;
+import io.quorate.load.counter.ExpiringCheck;
 import io.quorate.load.engine.LoadPlan;
-import io.quorate.target.Target;
-import io.quorate.load.report.CheckText;
-import io.quorate.load.failover.TimedCommand;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.util.LinkedHashMap;
-import io.quorate.load.failover.CommandEnd;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.engine.Preload;
+import io.quorate.load.failover.CommandEnd;
+import io.quorate.load.failover.Failover;
+import io.quorate.load.failover.TimedCommand;
+import io.quorate.load.record.Outage;
+import io.quorate.load.report.CheckText;
+import io.quorate.load.report.CounterText;
+import io.quorate.load.report.ViolationLog;
+import io.quorate.load.verdict.LoadVerdict;
 import io.quorate.load.verdict.SavedVerdict;
 import io.quorate.load.verdict.Trouble;
-import io.quorate.load.check.CheckMode;
+import io.quorate.load.workload.Workload;
+import io.quorate.target.Eviction;
+import io.quorate.target.Target;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import io.quorate.load.failover.Failover;
-import io.quorate.load.report.ViolationLog;
-import io.quorate.load.counter.ExpiringCheck;
-import io.quorate.load.check.CheckSummary;
-import io.quorate.load.verdict.LoadVerdict;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** All checks of one command, over one load or many. Runs, sweeps and searches judge and remark by this. <b>Threads.</b> One. */
 public final class LoadChecks {
-/** The lines that the checks of a healthy run may take. */
-private static final int CHECK_LINES = 3;
+    /** The lines that the checks of a healthy run may take. */
+    private static final int CHECK_LINES = 3;
 
     /**
      * What the keys hold before the first load.
      *
      * @param loadRunNumber the stamp that {@code quorate load} gives values with this seed
      */
-public record Start(InitialValues values, int loadRunNumber, @Nullable Preload preload, @Nullable EarlierWrites earlier) {}
+    public record Start(
+            InitialValues values,
+            int loadRunNumber,
+            @Nullable Preload preload,
+            @Nullable EarlierWrites earlier) {}
 
     /** What the loads have seen for themselves. */
-public record Seen(List<CommandEnd> commands, List<Outage> outages, long warmupNs, long failedInWarming, long unanswered, long answeredConditions, long failedConditions) {}
+    public record Seen(
+            List<CommandEnd> commands,
+            List<Outage> outages,
+            long warmupNs,
+            long failedInWarming,
+            long unanswered,
+            long answeredConditions,
+            long failedConditions) {}
 
     /**
      * What was found.
@@ -54,161 +66,196 @@ public record Seen(List<CommandEnd> commands, List<Outage> outages, long warmupN
      * @param remarks what commands that build on this one must repeat
      * @param sections members of the command's JSON file
      */
-public record Result(LoadVerdict verdict, @Nullable Failover failover, List<String> lines, List<String> remarks, Map<String, Object> sections) {
-/** {@return this verdict and that of the loads} A load that was stopped for space was not interrupted. */
-public LoadVerdict with(final LoadVerdict loads) {
-return verdict.plus(verdict.count(Trouble.NO_SPACE) > 0 ? loads.without(Trouble.INTERRUPTED) : loads);
-}
-}
+    public record Result(
+            LoadVerdict verdict,
+            @Nullable Failover failover,
+            List<String> lines,
+            List<String> remarks,
+            Map<String, Object> sections) {
+        /** {@return this verdict and that of the loads} A load that was stopped for space was not interrupted. */
+        public LoadVerdict with(final LoadVerdict loads) {
+            return verdict.plus(verdict.count(Trouble.NO_SPACE) > 0 ? loads.without(Trouble.INTERRUPTED) : loads);
+        }
+    }
 
-private final LoadSession session;
-private final LoadPlan plan;
-private final RunEvents events;
-private final int followedKeys;
-private final @Nullable RegisterCheck values;
-private final @Nullable RunCounters counters;
+    private final LoadSession session;
+    private final LoadPlan plan;
+    private final RunEvents events;
+    private final int followedKeys;
+    private final @Nullable RegisterCheck values;
+    private final @Nullable RunCounters counters;
 
-/** They also shape the load, so they run even where they may not judge. */
-private final List<ExpiringCheck> expiring;
+    /** They also shape the load, so they run even where they may not judge. */
+    private final List<ExpiringCheck> expiring;
 
-private final List<ExpiringCheck> judging;
-private final LossCount losses;
+    private final List<ExpiringCheck> judging;
+    private final LossCount losses;
 
-/** Follows the values of so many keys. The plan may be that of any of the loads. */
-public LoadChecks(final LoadSession session, final LoadPlan plan, final CheckMode mode, final int followedKeys, final RunEvents events, final ViolationLog log) {
-final Workload workload = plan.workload();
-final Target target = session.target();
-this.session = session;
-this.plan = plan;
-this.events = events;
-this.followedKeys = followedKeys;
-this.values = workload.mix().hasPlainKeys() ? CheckOptions.create(mode, workload, followedKeys, target.promise(), log, System.nanoTime()) : null;
-if (values != null && workload.hasTtls() && target.hasTtls()) {
-values.valuesExpire(target.eviction() != Eviction.NONE);
-if (workload.ttlMs() > 0) {
-values.allPutsExpireAfter(workload.ttlMs());
-}
-}
-this.counters = workload.mix().hasCounters() ? new RunCounters(session, workload, mode, log) : null;
-final boolean mayJudge = mode != CheckMode.OFF && target.eviction() == Eviction.NONE;
-this.expiring = ExpiringCheck.of(workload, mayJudge ? log::acceptOfCounter : violation -> {}, System.nanoTime());
-this.judging = mayJudge ? expiring : List.of();
-this.losses = new LossCount(session, plan, mode, values, counters, judging);
-}
+    /** Follows the values of so many keys. The plan may be that of any of the loads. */
+    public LoadChecks(
+            final LoadSession session,
+            final LoadPlan plan,
+            final CheckMode mode,
+            final int followedKeys,
+            final RunEvents events,
+            final ViolationLog log) {
+        final Workload workload = plan.workload();
+        final Target target = session.target();
+        this.session = session;
+        this.plan = plan;
+        this.events = events;
+        this.followedKeys = followedKeys;
+        this.values = workload.mix().hasPlainKeys()
+                ? CheckOptions.create(mode, workload, followedKeys, target.promise(), log, System.nanoTime())
+                : null;
+        if (values != null && workload.hasTtls() && target.hasTtls()) {
+            values.valuesExpire(target.eviction() != Eviction.NONE);
+            if (workload.ttlMs() > 0) {
+                values.allPutsExpireAfter(workload.ttlMs());
+            }
+        }
+        this.counters = workload.mix().hasCounters() ? new RunCounters(session, workload, mode, log) : null;
+        final boolean mayJudge = mode != CheckMode.OFF && target.eviction() == Eviction.NONE;
+        this.expiring =
+                ExpiringCheck.of(workload, mayJudge ? log::acceptOfCounter : violation -> {}, System.nanoTime());
+        this.judging = mayJudge ? expiring : List.of();
+        this.losses = new LossCount(session, plan, mode, values, counters, judging);
+    }
 
-/** Learns what the keys hold. With commands, a value of another run may come from a snapshot. */
-public void begin(final Start start, final List<TimedCommand> commands) throws InterruptedException {
-if (values != null) {
-values.followsAfter(start.earlier(), () -> commands.isEmpty() && events.isSteady());
-tellFirstValues(values, start, System.nanoTime());
-}
-if (counters != null) {
-session.learnCounters(plan.workload(), counters.counters(), start.values() != InitialValues.UNKNOWN, plan.shard(), plan.shards());
-}
-}
+    /** Learns what the keys hold. With commands, a value of another run may come from a snapshot. */
+    public void begin(final Start start, final List<TimedCommand> commands) throws InterruptedException {
+        if (values != null) {
+            values.followsAfter(start.earlier(), () -> commands.isEmpty() && events.isSteady());
+            tellFirstValues(values, start, System.nanoTime());
+        }
+        if (counters != null) {
+            session.learnCounters(
+                    plan.workload(),
+                    counters.counters(),
+                    start.values() != InitialValues.UNKNOWN,
+                    plan.shard(),
+                    plan.shards());
+        }
+    }
 
-/** A shard may speak for all keys, because it reads only its own. */
-private void tellFirstValues(final RegisterCheck check, final Start start, final long nowNs) {
-final int keys = Math.min(followedKeys, plan.workload().preloadedBelow());
-final Preload written = start.preload();
-if (start.values() != InitialValues.WRITTEN) {
-check.loaded(start.loadRunNumber(), start.values() == InitialValues.LOADED ? keys : 0, nowNs);
-} else if (written == null) {
-check.preloaded(keys, nowNs);
-} else if (written.hidden() == 0) {
-check.preloaded(keys, written.lowestTimestamp(), written.writerId(), nowNs);
-} else {
-// Some keys hold something else, and nobody knows for how long.
-check.loaded(plan.workload().runNumber(), 0, nowNs);
-}
-}
+    /** A shard may speak for all keys, because it reads only its own. */
+    private void tellFirstValues(final RegisterCheck check, final Start start, final long nowNs) {
+        final int keys = Math.min(followedKeys, plan.workload().preloadedBelow());
+        final Preload written = start.preload();
+        if (start.values() != InitialValues.WRITTEN) {
+            check.loaded(start.loadRunNumber(), start.values() == InitialValues.LOADED ? keys : 0, nowNs);
+        } else if (written == null) {
+            check.preloaded(keys, nowNs);
+        } else if (written.hidden() == 0) {
+            check.preloaded(keys, written.lowestTimestamp(), written.writerId(), nowNs);
+        } else {
+            // Some keys hold something else, and nobody knows for how long.
+            check.loaded(plan.workload().runNumber(), 0, nowNs);
+        }
+    }
 
-/** {@return what an engine tells of its operations} */
-public OperationCheck ofOperations() {
-OperationCheck all = values == null ? OperationCheck.NONE : values;
-for (final ExpiringCheck each : expiring) {
-all = each.beside(all);
-}
-return counters == null ? all : counters.counters().beside(all);
-}
+    /** {@return what an engine tells of its operations} */
+    public OperationCheck ofOperations() {
+        OperationCheck all = values == null ? OperationCheck.NONE : values;
+        for (final ExpiringCheck each : expiring) {
+            all = each.beside(all);
+        }
+        return counters == null ? all : counters.counters().beside(all);
+    }
 
-/** Sets the time from which violations are dated. */
-public void loadBegins(final long nowNs) {
-if (values != null) {
-values.loadBegins(nowNs);
-}
-if (counters != null) {
-counters.loadBegins(nowNs);
-}
-judging.forEach(each -> each.findings().loadBegins(nowNs));
-}
+    /** Sets the time from which violations are dated. */
+    public void loadBegins(final long nowNs) {
+        if (values != null) {
+            values.loadBegins(nowNs);
+        }
+        if (counters != null) {
+            counters.loadBegins(nowNs);
+        }
+        judging.forEach(each -> each.findings().loadBegins(nowNs));
+    }
 
-/** {@return the number of violations so far} */
-public long violations() {
-return (values == null ? 0 : values.summary().violationCount()) + (counters == null ? 0 : counters.violations()) + judging.stream().mapToLong(each -> each.findings().count()).sum();
-}
+    /** {@return the number of violations so far} */
+    public long violations() {
+        return (values == null ? 0 : values.summary().violationCount())
+                + (counters == null ? 0 : counters.violations())
+                + judging.stream().mapToLong(each -> each.findings().count()).sum();
+    }
 
-/** {@return whether values are checked} */
-public boolean followsValues() {
-return values != null;
-}
+    /** {@return whether values are checked} */
+    public boolean followsValues() {
+        return values != null;
+    }
 
-/** Saves what {@code quorate verify} needs. */
-public void save(final Path file) throws IOException {
-Objects.requireNonNull(values).save(file, lastKey());
-}
+    /** Saves what {@code quorate verify} needs. */
+    public void save(final Path file) throws IOException {
+        Objects.requireNonNull(values).save(file, lastKey());
+    }
 
-/** Reads keys back where that may show a loss, and sums up. Once, after the last load. */
-public Result finish(final Seen seen) throws InterruptedException {
-final Map<String, Object> sections = new LinkedHashMap<>();
-final List<String> lines = new ArrayList<>();
-final List<String> remarks = new ArrayList<>(CounterText.conditionLines(seen.failedConditions(), seen.answeredConditions()));
-final String noSpace = session.spaceProblem();
-LoadVerdict verdict = LoadVerdict.CLEAN.with(Trouble.NO_SPACE, noSpace != null);
-if (noSpace != null) {
-sections.put(SavedVerdict.NO_SPACE, noSpace);
-lines.add(noSpace);
-remarks.add(noSpace);
-}
-final Failover failover = failover(seen);
-if (failover != null) {
-verdict = verdict.plus(failover.verdict());
-sections.put(Failover.MEMBER, failover.members());
-remarks.addAll(failover.outageLines());
-}
-if (values != null) {
-final CheckSummary found = values.summary();
-verdict = verdict.withCheck(found);
-sections.put(CheckText.MEMBER, CheckText.members(found));
-lines.addAll(CheckText.lines(found, values.violations()));
-}
-if (counters != null) {
-verdict = verdict.with(Trouble.VIOLATIONS, counters.finish(sections, seen.answeredConditions(), seen.failedConditions(), lines));
-}
-for (final ExpiringCheck each : judging) {
-verdict = verdict.with(Trouble.VIOLATIONS, each.findings().count());
-sections.put(each.name(), CounterText.checkMembers(each));
-lines.addAll(CounterText.checkLines(each));
-}
-final List<Gap> gaps = new ArrayList<>(losses.gaps());
-if (values != null && values.unfollowed() > 0) {
-gaps.add(new Gap("requests", "the check has no memory for their keys", values.unfollowed()));
-}
-sections.put(Gap.MEMBER, Gap.membersOf(gaps));
-lines.addAll(Gap.lines(gaps, failover == null ? CHECK_LINES - lines.size() : gaps.size()));
-return new Result(verdict.withGaps(gaps), failover, lines, remarks, sections);
-}
+    /** Reads keys back where that may show a loss, and sums up. Once, after the last load. */
+    public Result finish(final Seen seen) throws InterruptedException {
+        final Map<String, Object> sections = new LinkedHashMap<>();
+        final List<String> lines = new ArrayList<>();
+        final List<String> remarks =
+                new ArrayList<>(CounterText.conditionLines(seen.failedConditions(), seen.answeredConditions()));
+        final String noSpace = session.spaceProblem();
+        LoadVerdict verdict = LoadVerdict.CLEAN.with(Trouble.NO_SPACE, noSpace != null);
+        if (noSpace != null) {
+            sections.put(SavedVerdict.NO_SPACE, noSpace);
+            lines.add(noSpace);
+            remarks.add(noSpace);
+        }
+        final Failover failover = failover(seen);
+        if (failover != null) {
+            verdict = verdict.plus(failover.verdict());
+            sections.put(Failover.MEMBER, failover.members());
+            remarks.addAll(failover.outageLines());
+        }
+        if (values != null) {
+            final CheckSummary found = values.summary();
+            verdict = verdict.withCheck(found);
+            sections.put(CheckText.MEMBER, CheckText.members(found));
+            lines.addAll(CheckText.lines(found, values.violations()));
+        }
+        if (counters != null) {
+            verdict = verdict.with(
+                    Trouble.VIOLATIONS,
+                    counters.finish(sections, seen.answeredConditions(), seen.failedConditions(), lines));
+        }
+        for (final ExpiringCheck each : judging) {
+            verdict = verdict.with(Trouble.VIOLATIONS, each.findings().count());
+            sections.put(each.name(), CounterText.checkMembers(each));
+            lines.addAll(CounterText.checkLines(each));
+        }
+        final List<Gap> gaps = new ArrayList<>(losses.gaps());
+        if (values != null && values.unfollowed() > 0) {
+            gaps.add(new Gap("requests", "the check has no memory for their keys", values.unfollowed()));
+        }
+        sections.put(Gap.MEMBER, Gap.membersOf(gaps));
+        lines.addAll(Gap.lines(gaps, failover == null ? CHECK_LINES - lines.size() : gaps.size()));
+        return new Result(verdict.withGaps(gaps), failover, lines, remarks, sections);
+    }
 
-/** Returns null if there is no sign of a failover, and no command that may have caused one. */
-private @Nullable Failover failover(final Seen seen) throws InterruptedException {
-if (counters != null) {
-counters.readBack();
-}
-return seen.commands().isEmpty() && seen.outages().isEmpty() && seen.failedInWarming() == 0 && losses.found().count() == 0 && !events.hasNewPrimary()
-? null : new Failover(seen.commands(), seen.outages(), losses.count(this::lastKey), seen.warmupNs(), seen.failedInWarming(), seen.unanswered());
-}
+    /** Returns null if there is no sign of a failover, and no command that may have caused one. */
+    private @Nullable Failover failover(final Seen seen) throws InterruptedException {
+        if (counters != null) {
+            counters.readBack();
+        }
+        return seen.commands().isEmpty()
+                        && seen.outages().isEmpty()
+                        && seen.failedInWarming() == 0
+                        && losses.found().count() == 0
+                        && !events.hasNewPrimary()
+                ? null
+                : new Failover(
+                        seen.commands(),
+                        seen.outages(),
+                        losses.count(this::lastKey),
+                        seen.warmupNs(),
+                        seen.failedInWarming(),
+                        seen.unanswered());
+    }
 
-private byte[] lastKey() {
-return plan.workload().plainKey(followedKeys - 1);
-}
+    private byte[] lastKey() {
+        return plan.workload().plainKey(followedKeys - 1);
+    }
 }

@@ -1,6 +1,5 @@
 package io.quorate.load.cli.judge;
 
-import io.quorate.load.counter.ExpiringCheck;
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.Gap;
 import io.quorate.load.check.LostWrites;
@@ -8,6 +7,7 @@ import io.quorate.load.check.ReadBack;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.cli.session.KeyReader;
 import io.quorate.load.cli.session.LoadSession;
+import io.quorate.load.counter.ExpiringCheck;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.failover.Failover;
 import io.quorate.load.workload.Mix;
@@ -33,7 +33,7 @@ final class LossCount {
     private final @Nullable RegisterCheck check;
     private final @Nullable RunCounters counters;
     private final List<ExpiringCheck> expiring;
-private int keysReadBack;
+    private int keysReadBack;
 
     /** Why not all keys have been read back; null if they have, or if that would show nothing. */
     private @Nullable String unread;
@@ -43,8 +43,9 @@ private int keysReadBack;
             final LoadPlan plan,
             final CheckMode mode,
             final @Nullable RegisterCheck check,
-            final @Nullable RunCounters counters, final List<ExpiringCheck> expiring) {
-this.expiring = expiring;
+            final @Nullable RunCounters counters,
+            final List<ExpiringCheck> expiring) {
+        this.expiring = expiring;
         this.session = session;
         this.plan = plan;
         this.mode = mode;
@@ -64,7 +65,13 @@ this.expiring = expiring;
     /** What reads have found so far. */
     LostWrites found() {
         final LostWrites plain = check == null ? new LostWrites(0, 0, 0) : check.lostWrites();
-        return new LostWrites(plain.missing() + expiring.stream().mapToLong(each -> each.findings().undone()).sum(), plain.old(), counters == null ? 0 : counters.undone());
+        return new LostWrites(
+                plain.missing()
+                        + expiring.stream()
+                                .mapToLong(each -> each.findings().undone())
+                                .sum(),
+                plain.old(),
+                counters == null ? 0 : counters.undone());
     }
 
     /** What the read-back finds wrong is among the violations of the check. */
@@ -74,7 +81,8 @@ this.expiring = expiring;
         }
         final List<Gap> gaps = gaps();
         if ((check != null && seesLostValues() && check.summary().reads() > 0)
-                || (counters != null && counters.isChecked()) || !expiring.isEmpty()) {
+                || (counters != null && counters.isChecked())
+                || !expiring.isEmpty()) {
             return new Failover.Counted(found(), keysReadBack, unread, !gaps.isEmpty());
         }
         return new Failover.NotCounted(
@@ -100,10 +108,12 @@ this.expiring = expiring;
             gaps.addAll(counters.gaps());
         }
         expiring.forEach(each -> gaps.addAll(each.gaps()));
-if (expiring.isEmpty() && (plan.workload().mix().includes(OperationType.LOCK) || plan.workload().mix().includes(OperationType.LIMIT))) {
-gaps.add(new Gap("locks and limits", "the target may evict them"));
-}
-final Replay replay = plan.workload().replay();
+        if (expiring.isEmpty()
+                && (plan.workload().mix().includes(OperationType.LOCK)
+                        || plan.workload().mix().includes(OperationType.LIMIT))) {
+            gaps.add(new Gap("locks and limits", "the target may evict them"));
+        }
+        final Replay replay = plan.workload().replay();
         if (replay != null && replay.trace().keys().oneIn() > 1) {
             gaps.add(new Gap("keys outside the sample", "the trace has too many for the heap"));
         }

@@ -6,8 +6,6 @@ import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.counter.CounterFindings;
 import io.quorate.load.counter.Counters;
 import io.quorate.load.report.CounterText;
-import io.quorate.load.report.RunReport;
-import io.quorate.load.report.RunSummary;
 import io.quorate.load.report.ViolationLog;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Eviction;
@@ -74,7 +72,11 @@ final class RunCounters {
     }
 
     /** Adds the results to the report and to the lines, and returns the number of violations. */
-    long finish(final Map<String, Object> sections, final long answeredConditions, final long failedConditions, final List<String> lines) {
+    long finish(
+            final Map<String, Object> sections,
+            final long answeredConditions,
+            final long failedConditions,
+            final List<String> lines) {
         final Map<String, Object> members = new LinkedHashMap<>();
         members.put(CounterText.FAILED_CONDITIONS, failedConditions);
         lines.addAll(CounterText.conditionLines(failedConditions, answeredConditions));

@@ -1,9 +1,9 @@
 package io.quorate.load.cli.judge;
 
-import org.agrona.concurrent.SystemNanoClock;
 import io.quorate.load.record.PluginNodes;
 import io.quorate.load.report.EventLog;
 import io.quorate.target.TargetEvents;
+import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards the events of a run's target once there is a log for them. */
@@ -15,11 +15,11 @@ public final class RunEvents implements TargetEvents {
     private volatile boolean hasDisconnected;
 
     PluginNodes nodes() {
-return nodes;
+        return nodes;
     }
 
     /** Passes later events on. */
-public void connect(final EventLog newLog) {
+    public void connect(final EventLog newLog) {
         log = newLog;
     }
 

@@ -68,9 +68,9 @@ final class LoadCheckpoint {
         final LoadCheckpoint state = new LoadCheckpoint(folder.resolve(name), config, keys);
         state.read();
         // Its time tells when keys were last written.
-if (state.writtenBelow == 0) {
-state.save(0);
-}
+        if (state.writtenBelow == 0) {
+            state.save(0);
+        }
         return state;
     }
 

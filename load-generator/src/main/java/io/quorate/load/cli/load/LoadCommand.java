@@ -1,8 +1,5 @@
 package io.quorate.load.cli.load;
 
-import java.util.Optional;
-import io.quorate.load.cli.session.SpaceWatch;
-import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.check.Gap;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Numbers;
@@ -21,10 +18,12 @@ import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.Interruption;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.program.Version;
+import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.cli.session.KeyReader;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.cli.session.PreloadProgress;
 import io.quorate.load.cli.session.SpaceGuard;
+import io.quorate.load.cli.session.SpaceWatch;
 import io.quorate.load.cli.session.TargetOpener;
 import io.quorate.load.cli.session.WriteGuard;
 import io.quorate.load.config.LaterOptions;
@@ -44,6 +43,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -194,15 +194,17 @@ public final class LoadCommand implements Callable<Integer> {
         try (Target connected = interruption.whileOpening(
                 () -> opener.open(name, workload), "interrupted before the first key was written")) {
             restartIfChanged(connected, workload, state, resolved, interruption);
-if (!keySpace.mayOverwrite()) {
+            if (!keySpace.mayOverwrite()) {
                 new WriteGuard(connected, longestNs(), interruption::isRequested, shard.number(), shard.of())
                         .checkSample(workload, state.writtenBelow());
             }
-            
+
             final LoadedValues judge = new LoadedValues(workload, state.writtenBelow());
-            try (SpaceWatch space = keySpace.mayOverflow() || state.isComplete() ? SpaceWatch.none() : new SpaceGuard(connected, longestNs(), interruption::isRequested).check(workload, true, 0, 0)) {
-write(connected, workload, keys, state, interruption, space);
-}
+            try (SpaceWatch space = keySpace.mayOverflow() || state.isComplete()
+                    ? SpaceWatch.none()
+                    : new SpaceGuard(connected, longestNs(), interruption::isRequested).check(workload, true, 0, 0)) {
+                write(connected, workload, keys, state, interruption, space);
+            }
             final int exitCode = readBack(connected, workload, judge, keys, state, interruption);
             println("seed: " + keySpace.seed());
             println("load: " + state.file() + ", exit code " + exitCode);
@@ -214,26 +216,35 @@ write(connected, workload, keys, state, interruption, space);
     }
 
     /** A checkpoint holds only until another command changes its keys. */
-private void restartIfChanged(final Target connected, final Workload workload, final LoadCheckpoint state, final Map<String, Object> resolved, final Interruption interruption) throws InterruptedException {
-if (state.writtenBelow() == 0) {
-return;
-}
-final KeyHistory history = new KeyHistory(state.file().resolveSibling("."), resolved::get);
-Optional<String> change = history.after(state.file());
-if (change.isEmpty() && state.isComplete()) {
-change = history.ofUnknownRun(new WriteGuard(connected, longestNs(), interruption::isRequested, shard.number(), shard.of()).look(workload), workload.runNumber());
-}
-if (change.isPresent()) {
-println(change.get() + ", so all are written anew");
-try {
-state.save(0);
-} catch (final IOException e) {
-throw cannotWrite(state, e);
-}
-}
-}
+    private void restartIfChanged(
+            final Target connected,
+            final Workload workload,
+            final LoadCheckpoint state,
+            final Map<String, Object> resolved,
+            final Interruption interruption)
+            throws InterruptedException {
+        if (state.writtenBelow() == 0) {
+            return;
+        }
+        final KeyHistory history = new KeyHistory(state.file().resolveSibling("."), resolved::get);
+        Optional<String> change = history.after(state.file());
+        if (change.isEmpty() && state.isComplete()) {
+            change = history.ofUnknownRun(
+                    new WriteGuard(connected, longestNs(), interruption::isRequested, shard.number(), shard.of())
+                            .look(workload),
+                    workload.runNumber());
+        }
+        if (change.isPresent()) {
+            println(change.get() + ", so all are written anew");
+            try {
+                state.save(0);
+            } catch (final IOException e) {
+                throw cannotWrite(state, e);
+            }
+        }
+    }
 
-private String runWithTheseKeys(final Map<String, Object> resolved) {
+    private String runWithTheseKeys(final Map<String, Object> resolved) {
         final StringBuilder command = new StringBuilder("quorate run --loaded --target='")
                 .append(resolved.get("target"))
                 .append('\'');
@@ -293,8 +304,10 @@ private String runWithTheseKeys(final Map<String, Object> resolved) {
             final Workload workload,
             final KeySample keys,
             final LoadCheckpoint state,
-            final Interruption interruption, final SpaceWatch space) throws InterruptedException {
-if (state.writtenBelow() > 0) {
+            final Interruption interruption,
+            final SpaceWatch space)
+            throws InterruptedException {
+        if (state.writtenBelow() > 0) {
             say(
                     state.isComplete()
                             ? "all %2$,d keys were written earlier, according to %3$s"
@@ -316,12 +329,13 @@ if (state.writtenBelow() > 0) {
                     key -> {
                         saver.begun();
                         shown.begun(key);
-                    }, () -> interruption.isRequested() || !space.admitsWrite());
-shown.end();
+                    },
+                    () -> interruption.isRequested() || !space.admitsWrite());
+            shown.end();
             // If newer versions hid some writes, the checkpoint stays, so that those keys are written again.
             if (from < workload.keyCount()) {
-state.save(preload.hidden() == 0 ? preload.writtenBelow() : from);
-}
+                state.save(preload.hidden() == 0 ? preload.writtenBelow() : from);
+            }
         } catch (final UncheckedIOException e) {
             throw cannotWrite(state, Objects.requireNonNull(e.getCause()));
         } catch (final IOException e) {
@@ -339,10 +353,10 @@ state.save(preload.hidden() == 0 ? preload.writtenBelow() : from);
                 preload.failures(),
                 outcome(preload)));
         final String noSpace = space.problem();
-if (noSpace != null) {
-throw new CommandFailure(ExitCode.USAGE, noSpace);
-}
-if (problem != null) {
+        if (noSpace != null) {
+            throw new CommandFailure(ExitCode.USAGE, noSpace);
+        }
+        if (problem != null) {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT, "the keys could not be written: " + problem + "; " + again(state));
         }

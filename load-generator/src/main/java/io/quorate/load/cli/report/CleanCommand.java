@@ -1,12 +1,11 @@
 package io.quorate.load.cli.report;
 
-import io.quorate.load.workload.OperationType;
-import io.quorate.load.cli.session.KeyHistory;
 import com.google.gson.JsonObject;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.config.LaterOptions;
 import io.quorate.load.file.FileNames;
 import io.quorate.load.recorded.Members;
@@ -14,6 +13,7 @@ import io.quorate.load.trace.Trace;
 import io.quorate.load.trace.TraceException;
 import io.quorate.load.workload.ChangedKeys;
 import io.quorate.load.workload.Mix;
+import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Preset;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.ValueSizes;
@@ -128,7 +128,8 @@ public final class CleanCommand implements Callable<Integer> {
                         .mix();
         final Workload names = Workload.builder()
                 .mix(Mix.parse("delete=1"))
-                .valueSizes(ValueSizes.fixed(0)).ttlMs(mix.hasPlainKeys() ? saved.ttlMs() : 0)
+                .valueSizes(ValueSizes.fixed(0))
+                .ttlMs(mix.hasPlainKeys() ? saved.ttlMs() : 0)
                 .keyCount(count)
                 .keyPrefix(saved.keyPrefix())
                 .keySize(new Numbers.SmallBytes().convert(String.valueOf(saved.option("key-size"))))
@@ -138,7 +139,11 @@ public final class CleanCommand implements Callable<Integer> {
         final IntPredicate runs = ownRuns(saved);
         try (Target target = servers.open(saved, names)) {
             final Eraser eraser = new Eraser(
-                    target, servers.longestNs(), runs, length -> length >= sizes.min() && length <= sizes.max(), () -> noteCleaned(saved));
+                    target,
+                    servers.longestNs(),
+                    runs,
+                    length -> length >= sizes.min() && length <= sizes.max(),
+                    () -> noteCleaned(saved));
             if (mix.changesPlainKeys() || (mix.hasPlainKeys() && !Boolean.parseBoolean(saved.option("no-preload")))) {
                 eraser.eraseValues(IntStream.range(0, count)
                         .filter(isOwn)
@@ -158,11 +163,14 @@ public final class CleanCommand implements Callable<Integer> {
                         || from < Math.max(count + due, Members.number(saved.json(), "keysUsed", 0));
             }
             // To a target with counters, a lock or a limit is one too.
-for (final OperationType type : List.of(OperationType.INCREMENT, OperationType.LOCK, OperationType.LIMIT)) {
-if ((type.isOnCounter() ? mix.hasCounters() : mix.includes(type)) && target.hasCounters()) {
-eraser.eraseCounters(IntStream.range(0, count).filter(isOwn).mapToObj(key -> names.keyOf(type, key)).iterator());
-}
-}
+            for (final OperationType type : List.of(OperationType.INCREMENT, OperationType.LOCK, OperationType.LIMIT)) {
+                if ((type.isOnCounter() ? mix.hasCounters() : mix.includes(type)) && target.hasCounters()) {
+                    eraser.eraseCounters(IntStream.range(0, count)
+                            .filter(isOwn)
+                            .mapToObj(key -> names.keyOf(type, key))
+                            .iterator());
+                }
+            }
             return eraser;
         }
     }
@@ -185,11 +193,22 @@ eraser.eraseCounters(IntStream.range(0, count).filter(isOwn).mapToObj(key -> nam
         final Replay replay = new Replay(
                 trace, Replay.BY_SCHEDULE, ValueSizes.fixed(0), !Boolean.parseBoolean(saved.option("no-preload")));
         final SavedRun.Shard shard = saved.shard(spec);
-        try (Target target = servers.open(saved, Workload.builder().mix(Mix.parse("delete=1")).keyCount(1).valueSizes(ValueSizes.fixed(0)).ttlMs(saved.ttlMs()).build());
+        try (Target target = servers.open(
+                        saved,
+                        Workload.builder()
+                                .mix(Mix.parse("delete=1"))
+                                .keyCount(1)
+                                .valueSizes(ValueSizes.fixed(0))
+                                .ttlMs(saved.ttlMs())
+                                .build());
                 ChangedKeys keys = new ChangedKeys(replay, shard.number(), shard.count())) {
             // Under its real name, a short value may be the application's.
-            final Eraser eraser = new Eraser(target, servers.longestNs(), runs, length -> trace.keyPrefix()
-                    .endsWith(Replay.PREFIX), () -> {});
+            final Eraser eraser = new Eraser(
+                    target,
+                    servers.longestNs(),
+                    runs,
+                    length -> trace.keyPrefix().endsWith(Replay.PREFIX),
+                    () -> {});
             eraser.eraseValues(Stream.generate(() -> Optional.ofNullable(keys.next()))
                     .takeWhile(Optional::isPresent)
                     .map(Optional::orElseThrow)
@@ -199,14 +218,17 @@ eraser.eraseCounters(IntStream.range(0, count).filter(isOwn).mapToObj(key -> nam
     }
 
     private void noteCleaned(final SavedRun saved) {
-try {
-KeyHistory.noteCleaned(run, Members.object(saved.json(), "config"));
-} catch (final IOException e) {
-spec.commandLine().getErr().println("quorate: cannot write to " + run + " (" + FileErrors.of(e) + "), so load and verify will take these keys for lost: use a new folder");
-}
-}
+        try {
+            KeyHistory.noteCleaned(run, Members.object(saved.json(), "config"));
+        } catch (final IOException e) {
+            spec.commandLine()
+                    .getErr()
+                    .println("quorate: cannot write to " + run + " (" + FileErrors.of(e)
+                            + "), so load and verify will take these keys for lost: use a new folder");
+        }
+    }
 
-private int report(final Eraser eraser) {
+    private int report(final Eraser eraser) {
         spec.commandLine()
                 .getOut()
                 .println("removed " + Numbers.counted(eraser.count(Eraser.Fate.REMOVED), "key")

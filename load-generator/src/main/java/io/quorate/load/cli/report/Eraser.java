@@ -38,7 +38,7 @@ final class Eraser {
     private final IntPredicate isOwnRun;
     private final IntPredicate isOwnShortLength;
     private final Runnable beforeFirstDelete;
-private final Semaphore ended = new Semaphore(0);
+    private final Semaphore ended = new Semaphore(0);
     private final List<Lane> lanes = new ArrayList<>();
     private final Map<Fate, Long> counts = new EnumMap<>(Fate.class);
 
@@ -47,8 +47,9 @@ private final Semaphore ended = new Semaphore(0);
             final Target target,
             final long timeoutNs,
             final IntPredicate isOwnRun,
-            final IntPredicate isOwnShortLength, final Runnable beforeFirstDelete) {
-this.beforeFirstDelete = beforeFirstDelete;
+            final IntPredicate isOwnShortLength,
+            final Runnable beforeFirstDelete) {
+        this.beforeFirstDelete = beforeFirstDelete;
         this.target = target;
         this.timeoutNs = timeoutNs;
         this.isOwnRun = isOwnRun;
@@ -65,10 +66,10 @@ this.beforeFirstDelete = beforeFirstDelete;
         while (keys.hasNext()) {
             final List<Lane> batch = take(keys);
             final List<Lane> own = read(batch, Target.Call::get);
-if (!own.isEmpty() && count(Fate.REMOVED) == 0) {
-beforeFirstDelete.run();
-}
-send(own, Target.Call::delete);
+            if (!own.isEmpty() && count(Fate.REMOVED) == 0) {
+                beforeFirstDelete.run();
+            }
+            send(own, Target.Call::delete);
             batch.forEach(lane -> counts.merge(lane.fate, 1L, Long::sum));
             hasFound |= batch.stream().anyMatch(lane -> lane.fate != Fate.ABSENT);
         }

@@ -1,14 +1,14 @@
 package io.quorate.load.cli.report;
 
-import io.quorate.load.workload.Preset;
-import io.quorate.load.cli.option.Durations;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.config.RecordedOptions;
 import io.quorate.load.recorded.FileDigest;
 import io.quorate.load.recorded.RecordedRun;
+import io.quorate.load.workload.Preset;
 import io.quorate.load.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -138,9 +138,9 @@ final class SavedRun {
         }
     }
 
-/** On Quorate, it decides which key space has the values. */
-long ttlMs() {
-final String ttl = option("ttl");
-return (ttl == null ? Preset.ttlOf(option("workload")) : new Durations().convert(ttl)).toMillis();
-}
+    /** On Quorate, it decides which key space has the values. */
+    long ttlMs() {
+        final String ttl = option("ttl");
+        return (ttl == null ? Preset.ttlOf(option("workload")) : new Durations().convert(ttl)).toMillis();
+    }
 }

@@ -1,8 +1,5 @@
 package io.quorate.load.cli.report;
 
-import io.quorate.load.target.QuorateTarget;
-import io.quorate.load.report.RunFolder;
-import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSummary;
 import io.quorate.load.check.Gap;
@@ -14,7 +11,10 @@ import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.cli.session.KeyReader;
+import io.quorate.load.report.RunFolder;
+import io.quorate.load.target.QuorateTarget;
 import io.quorate.load.verdict.LoadVerdict;
 import io.quorate.load.verdict.Trouble;
 import io.quorate.load.workload.Mix;
@@ -90,22 +90,25 @@ public final class VerifyCommand implements Callable<Integer> {
                                 + " s of its deadline: check that the servers still answer");
             }
             if (!(connected instanceof QuorateTarget) || saved.ttlMs() > 0) {
-requireUnchanged(saved, judge.summary());
-}
-return report(judge, reader, saved.option("mix"), System.nanoTime() - startNs);
+                requireUnchanged(saved, judge.summary());
+            }
+            return report(judge, reader, saved.option("mix"), System.nanoTime() - startNs);
         }
     }
 
     /** Versions tell later writes from losses. Without them, only the folders can. */
-private void requireUnchanged(final SavedRun saved, final CheckSummary found) {
-if (found.violationCount() > 0) {
-new KeyHistory(run, saved::option).after(saved.file(RunFolder.JSON)).ifPresent(change -> {
-throw new CommandFailure(ExitCode.USAGE, run + " cannot be verified, because " + change + ": verify a run before anything else uses its keys");
-});
-}
-}
+    private void requireUnchanged(final SavedRun saved, final CheckSummary found) {
+        if (found.violationCount() > 0) {
+            new KeyHistory(run, saved::option).after(saved.file(RunFolder.JSON)).ifPresent(change -> {
+                throw new CommandFailure(
+                        ExitCode.USAGE,
+                        run + " cannot be verified, because " + change
+                                + ": verify a run before anything else uses its keys");
+            });
+        }
+    }
 
-private ReadBack judge(final SavedRun saved) {
+    private ReadBack judge(final SavedRun saved) {
         final Path file = saved.file(RegisterCheck.FILE);
         if (!Files.exists(file)) {
             throw new UsageError(
@@ -127,7 +130,8 @@ private ReadBack judge(final SavedRun saved) {
         try {
             workload = Workload.builder()
                     .mix(Mix.parse("get=1"))
-                    .keyCount(keys).ttlMs(ttlMs)
+                    .keyCount(keys)
+                    .ttlMs(ttlMs)
                     .keyPrefix(prefix)
                     .keySize(ofRun.length - prefix.length())
                     .build();
@@ -160,7 +164,8 @@ private ReadBack judge(final SavedRun saved) {
                 summary.mode().label(),
                 summary.mode() == CheckMode.INTEGRITY ? ": does not detect lost and stale values" : ""));
         for (final ViolationKind kind : ViolationKind.values()) {
-            if ((kind != ViolationKind.INVERSION && kind != ViolationKind.UNEXPIRED) || summary.violations().containsKey(kind)) {
+            if ((kind != ViolationKind.INVERSION && kind != ViolationKind.UNEXPIRED)
+                    || summary.violations().containsKey(kind)) {
                 out.println(String.format(
                         Locale.ROOT,
                         "%-12s %,d",
@@ -180,9 +185,9 @@ private ReadBack judge(final SavedRun saved) {
             gaps.add(new Gap("counters", "verify reads only plain keys"));
         }
         if (mix != null && (mix.contains("lock=") || mix.contains("limit="))) {
-gaps.add(new Gap("locks and limits", "verify reads only values"));
-}
-final LoadVerdict verdict = LoadVerdict.CLEAN
+            gaps.add(new Gap("locks and limits", "verify reads only values"));
+        }
+        final LoadVerdict verdict = LoadVerdict.CLEAN
                 .withCheck(summary)
                 .with(Trouble.UNREAD_KEYS, reader.unread())
                 .withGaps(gaps);

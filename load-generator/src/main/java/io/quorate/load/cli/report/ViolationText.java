@@ -27,7 +27,7 @@ final class ViolationText {
                         + " took effect, and no delete followed";
             case PHANTOM -> "holds " + written(violation) + ", which this run never wrote";
             case UNEXPIRED -> "holds " + written(violation) + ", although its TTL has ended";
-case CORRUPT -> "holds a value that does not match its checksum";
+            case CORRUPT -> "holds a value that does not match its checksum";
             case MISPLACED -> "holds " + written(violation) + " to another key";
         };
     }

@@ -66,7 +66,10 @@ final class LoadModelOptions {
             throw new UsageError(spec, "--closed=" + closed + " must be 1 to " + PacingOptions.MAX_IN_FLIGHT);
         }
         if (closed < shard.of()) {
-throw new UsageError(spec, "--closed=" + closed + " counts all shards together, so it must be at least " + shard.of() + ": raise it, or use fewer shards");
+            throw new UsageError(
+                    spec,
+                    "--closed=" + closed + " counts all shards together, so it must be at least " + shard.of()
+                            + ": raise it, or use fewer shards");
         }
     }
 

@@ -1,20 +1,13 @@
 package io.quorate.load.cli.run;
 
-import io.quorate.load.report.CounterText;
-import java.util.Optional;
-import io.quorate.load.cli.judge.NodeRemarks;
-import io.quorate.load.cli.judge.LoadChecks;
-import io.quorate.load.verdict.SavedVerdict;
-import io.quorate.load.cli.session.KeyHistory;
-import io.quorate.load.cli.judge.RunEvents;
-import io.quorate.load.cli.judge.InitialValues;
-import io.quorate.load.cli.judge.CheckOptions;
 import io.quorate.load.check.CheckMode;
-import io.quorate.load.check.CheckSummary;
 import io.quorate.load.check.EarlierWrites;
-import io.quorate.load.check.Gap;
 import io.quorate.load.check.RegisterCheck;
-import io.quorate.load.cli.option.NodeStatuses;
+import io.quorate.load.cli.judge.CheckOptions;
+import io.quorate.load.cli.judge.InitialValues;
+import io.quorate.load.cli.judge.LoadChecks;
+import io.quorate.load.cli.judge.NodeRemarks;
+import io.quorate.load.cli.judge.RunEvents;
 import io.quorate.load.cli.option.load.ConfigOptions;
 import io.quorate.load.cli.option.load.LoadTestOptions;
 import io.quorate.load.cli.option.load.OutputOptions;
@@ -23,15 +16,13 @@ import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.Version;
 import io.quorate.load.cli.session.Environment;
+import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.engine.LoadEngine;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.LoadProgress;
 import io.quorate.load.engine.LoadResult;
-import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.engine.Preload;
-import io.quorate.load.failover.CommandEnd;
-import io.quorate.load.failover.Failover;
 import io.quorate.load.failover.TimedCommand;
 import io.quorate.load.failover.TimedCommands;
 import io.quorate.load.health.GeneratorHealth;
@@ -40,15 +31,11 @@ import io.quorate.load.html.HtmlReport;
 import io.quorate.load.live.LiveMetrics;
 import io.quorate.load.meet.Meeting;
 import io.quorate.load.record.Outage;
-import io.quorate.load.record.PluginNodes;
-import io.quorate.load.record.ReplicaSummary;
 import io.quorate.load.record.RunRecorder;
-import io.quorate.load.report.CheckText;
+import io.quorate.load.report.CounterText;
 import io.quorate.load.report.HealthText;
 import io.quorate.load.report.ObjectiveText;
 import io.quorate.load.report.Progress;
-import io.quorate.load.report.ReplicaJson;
-import io.quorate.load.report.ReplicaTable;
 import io.quorate.load.report.RunFacts;
 import io.quorate.load.report.RunFolder;
 import io.quorate.load.report.RunReport;
@@ -60,18 +47,15 @@ import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.target.ReplicaView;
 import io.quorate.load.verdict.LoadVerdict;
-import io.quorate.load.verdict.Trouble;
+import io.quorate.load.verdict.SavedVerdict;
 import io.quorate.load.warmup.Warmed;
 import io.quorate.load.warmup.Warming;
 import io.quorate.load.warmup.Warmth;
 import io.quorate.load.warmup.WarmthWatch;
 import io.quorate.load.workload.KeySkew;
-import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Workload;
 import io.quorate.node.internal.metrics.LoadEndpoint;
-import io.quorate.target.Eviction;
-import io.quorate.target.NodeReporter;
 import io.quorate.target.Promise;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -84,6 +68,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -93,7 +78,6 @@ final class Run {
 
     /** How long the user's commands may outlast the load. */
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
-
 
     private final CommandSpec spec;
     private final LoadTestOptions options;
@@ -111,7 +95,7 @@ final class Run {
     private final KeySkew keySkew;
     private final RunRecorder recorder = new RunRecorder();
     private final RunEvents events = new RunEvents();
-private final List<String> remarks = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
     private @Nullable LiveMetrics metrics;
     private boolean isMeasuring;
     private int judgement = ExitCode.OK;
@@ -182,16 +166,24 @@ private final List<String> remarks = new ArrayList<>();
                         folder.path().resolve("nodes"),
                         events)) {
             final NodeRemarks nodes = new NodeRemarks(session, events);
-final EarlierWrites earlier = session.guard(
+            final EarlierWrites earlier = session.guard(
                     plan.workload(),
                     firstValues == InitialValues.WRITTEN,
-                    plan.closed() ? plan.operations() : plan.maxInsertingOperations(), plan.closed() ? plan.maxInFlight() : 0, plan.shard(), plan.shards());
-final InitialValues values = firstValues == InitialValues.LOADED ? checkLoaded(earlier) : firstValues;
+                    plan.closed() ? plan.operations() : plan.maxInsertingOperations(),
+                    plan.closed() ? plan.maxInFlight() : 0,
+                    plan.shard(),
+                    plan.shards());
+            final InitialValues values = firstValues == InitialValues.LOADED ? checkLoaded(earlier) : firstValues;
             if (options.target().isLasting()) {
                 folder.notePreload(facts(session));
             }
-            final Preload preload = values == InitialValues.WRITTEN && session.keepsValues() && plan.workload().mix().hasPlainKeys() ? session.preload(plan.workload(), plan.shard(), plan.shards()) : null;
-final int exitCode = load(folder, session, nodes, new LoadChecks.Start(values, loadRunNumber, preload, earlier));
+            final Preload preload = values == InitialValues.WRITTEN
+                            && session.keepsValues()
+                            && plan.workload().mix().hasPlainKeys()
+                    ? session.preload(plan.workload(), plan.shard(), plan.shards())
+                    : null;
+            final int exitCode =
+                    load(folder, session, nodes, new LoadChecks.Start(values, loadRunNumber, preload, earlier));
             final PrintWriter stdout = spec.commandLine().getOut();
             stdout.println("run folder: " + folder.path() + ", exit code " + exitCode);
             stdout.flush();
@@ -207,14 +199,17 @@ final int exitCode = load(folder, session, nodes, new LoadChecks.Start(values, l
     }
 
     /** A script may repeat a run with {@code --loaded}. The target is not to blame for what the first has written. */
-private InitialValues checkLoaded(final @Nullable EarlierWrites earlier) {
-final KeyHistory history = new KeyHistory(folder(), config::get);
-final Optional<String> change = history.afterLoad().or(() -> history.ofUnknownRun(earlier, loadRunNumber));
-change.ifPresent(why -> remarks.add("--loaded counts as --no-preload, because " + why + ": to check the first values, repeat quorate load"));
-return change.isPresent() ? InitialValues.UNKNOWN : InitialValues.LOADED;
-}
+    private InitialValues checkLoaded(final @Nullable EarlierWrites earlier) {
+        final KeyHistory history = new KeyHistory(folder(), config::get);
+        final Optional<String> change = history.afterLoad().or(() -> history.ofUnknownRun(earlier, loadRunNumber));
+        change.ifPresent(why -> remarks.add("--loaded counts as --no-preload, because " + why
+                + ": to check the first values, repeat quorate load"));
+        return change.isPresent() ? InitialValues.UNKNOWN : InitialValues.LOADED;
+    }
 
-private int load(final RunFolder folder, final LoadSession session, final NodeRemarks nodes, final LoadChecks.Start first) throws IOException, InterruptedException {
+    private int load(
+            final RunFolder folder, final LoadSession session, final NodeRemarks nodes, final LoadChecks.Start first)
+            throws IOException, InterruptedException {
         final Promise promise = session.target().promise();
         final CheckMode checkMode = checkOptions.mode(plan.workload(), promise, options.target());
         if (session.keepsValues()) {
@@ -232,9 +227,15 @@ private int load(final RunFolder folder, final LoadSession session, final NodeRe
                 plan.maxInFlight()));
         boolean isBegun = false;
         try (ViolationLog violations = new ViolationLog(folder)) {
-            final LoadChecks checks = new LoadChecks(session, plan, checkMode, plan.workload().maxKeys(plan.maxInsertingOperations()), events, violations);
-checks.begin(first, commands);
-warmed = session.warm(plan, checks.ofOperations(), timeToWarm(session));
+            final LoadChecks checks = new LoadChecks(
+                    session,
+                    plan,
+                    checkMode,
+                    plan.workload().maxKeys(plan.maxInsertingOperations()),
+                    events,
+                    violations);
+            checks.begin(first, commands);
+            warmed = session.warm(plan, checks.ofOperations(), timeToWarm(session));
             awaitStart(session);
             isBegun = true;
             return measure(folder, session, facts, checks, nodes);
@@ -301,7 +302,9 @@ warmed = session.warm(plan, checks.ofOperations(), timeToWarm(session));
     private int measure(
             final RunFolder folder,
             final LoadSession session,
-            final RunFacts facts, final LoadChecks checks, final NodeRemarks nodes)
+            final RunFacts facts,
+            final LoadChecks checks,
+            final NodeRemarks nodes)
             throws IOException, InterruptedException {
         final Progress progress =
                 new Progress(System.err, output.style(), plan.workload().mix());
@@ -322,7 +325,7 @@ warmed = session.warm(plan, checks.ofOperations(), timeToWarm(session));
                     SystemNanoClock.INSTANCE);
             report.events().begin(engine.startNs());
             checks.loadBegins(engine.startNs());
-session.onStop(engine::stop);
+            session.onStop(engine::stop);
             if (plan.warmupNs() == 0) {
                 startMeasuring(nodes, health, warmth, 0);
             }
@@ -330,9 +333,7 @@ session.onStop(engine::stop);
             final LoadResult result = engine.run(now -> {
                 second(report, nodes, health, warmth, now);
                 if (metrics != null) {
-                    metrics.update(
-                            now,
-                            checks.violations());
+                    metrics.update(now, checks.violations());
                 }
             });
             final Ending ending = new Ending(
@@ -359,10 +360,7 @@ session.onStop(engine::stop);
 
     /** Resets the counters at the end of the warm-up. */
     private void startMeasuring(
-            final NodeRemarks nodes,
-            final GeneratorHealth health,
-            final WarmthWatch warmth,
-            final long lateNs) {
+            final NodeRemarks nodes, final GeneratorHealth health, final WarmthWatch warmth, final long lateNs) {
         isMeasuring = true;
         health.reset();
         nodes.startMeasuring(lateNs);
@@ -375,7 +373,9 @@ session.onStop(engine::stop);
     private int finish(
             final RunReport report,
             final LoadSession session,
-            final LoadChecks checks, final NodeRemarks nodes, final TimedCommands timed,
+            final LoadChecks checks,
+            final NodeRemarks nodes,
+            final TimedCommands timed,
             final Ending ending)
             throws InterruptedException {
         final LoadResult result = ending.result();
@@ -395,27 +395,33 @@ session.onStop(engine::stop);
         }
         final ReplicaView replicas = session.replicas();
         more.addAll(remarks);
-more.addAll(nodes.describe(report::section, plan.warmupNs(), detail()));
-remarks.addAll(nodes.remarks());
+        more.addAll(nodes.describe(report::section, plan.warmupNs(), detail()));
+        remarks.addAll(nodes.remarks());
         // Before the keys are read back, which is no part of the load.
         final Map<String, Object> client = replicas == null ? Map.of() : replicas.counters();
-        final LoadChecks.Result found = checks.finish(new LoadChecks.Seen(timed.end(session.isStopped() ? Duration.ZERO : COMMAND_TIMEOUT), ending.outages(), plan.warmupNs(),
-warmed == null ? 0 : warmed.failed(), summary.unanswered(), CounterText.answered(summary.operations()), recorder.failedConditions()));
-found.sections().forEach(report::section);
-remarks.addAll(found.remarks());
+        final LoadChecks.Result found = checks.finish(new LoadChecks.Seen(
+                timed.end(session.isStopped() ? Duration.ZERO : COMMAND_TIMEOUT),
+                ending.outages(),
+                plan.warmupNs(),
+                warmed == null ? 0 : warmed.failed(),
+                summary.unanswered(),
+                CounterText.answered(summary.operations()),
+                recorder.failedConditions()));
+        found.sections().forEach(report::section);
+        remarks.addAll(found.remarks());
         final Replay replay = plan.workload().replay();
         if (replay != null) {
             final TraceReport traced =
                     new TraceReport(replay.trace(), session.target().hasTtls(), checks.followsValues());
             report.section(TraceReport.MEMBER, traced.members());
             more.addAll(traced.lines());
-remarks.addAll(traced.lines());
-} else if (checks.followsValues()) {
-// verify makes keys from their indices, which a trace does not allow.
-report.file(RegisterCheck.FILE, checks::save);
-}
-report.section(SavedVerdict.REMARKS, remarks);
-final LoadVerdict verdict = found.with(summary.judgedBy(judged));
+            remarks.addAll(traced.lines());
+        } else if (checks.followsValues()) {
+            // verify makes keys from their indices, which a trace does not allow.
+            report.file(RegisterCheck.FILE, checks::save);
+        }
+        report.section(SavedVerdict.REMARKS, remarks);
+        final LoadVerdict verdict = found.with(summary.judgedBy(judged));
         if (!judged.isEmpty()) {
             report.section("objectives", ObjectiveText.members(judged));
             more.addAll(ObjectiveText.lines(judged));
@@ -424,7 +430,9 @@ final LoadVerdict verdict = found.with(summary.judgedBy(judged));
         judgement = exitCode;
         final PrintWriter stdout = spec.commandLine().getOut();
         report.finish(summary, exitCode, client);
-        new SummaryText(summary, found.failover(), verdict, found.lines()).lines(detail()).forEach(stdout::println);
+        new SummaryText(summary, found.failover(), verdict, found.lines())
+                .lines(detail())
+                .forEach(stdout::println);
         more.forEach(stdout::println);
         if (detail() == SummaryText.Detail.ALL) {
             options.transportLines().forEach(stdout::println);

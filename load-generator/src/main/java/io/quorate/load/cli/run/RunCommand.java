@@ -1,14 +1,13 @@
 package io.quorate.load.cli.run;
 
-import io.quorate.load.cli.option.load.TargetName;
-import io.quorate.load.cli.judge.InitialValues;
 import io.quorate.load.cli.judge.CheckOptions;
-import io.quorate.load.check.CheckMode;
+import io.quorate.load.cli.judge.InitialValues;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.load.ConfigOptions;
 import io.quorate.load.cli.option.load.LoadTestOptions;
 import io.quorate.load.cli.option.load.PacingOptions;
+import io.quorate.load.cli.option.load.TargetName;
 import io.quorate.load.cli.option.load.TraceOptions;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
@@ -21,7 +20,6 @@ import io.quorate.load.workload.RateProfile;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Schedule;
 import io.quorate.load.workload.Workload;
-import io.quorate.target.Promise;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -181,9 +179,11 @@ public final class RunCommand implements Callable<Integer> {
         final List<Objective> parsed = options.objectives(objectives, planned.mix());
         final LoadPlan plan = plan(planned);
         checkInserts(plan);
-if (isLoaded && planned.ttlMs() > 0 && options.target().kind() == TargetName.Kind.SERVERS) {
-throw new UsageError(spec, "--loaded with a TTL: quorate load writes plain keys, but values that expire are atomic keys: remove --loaded");
-}
+        if (isLoaded && planned.ttlMs() > 0 && options.target().kind() == TargetName.Kind.SERVERS) {
+            throw new UsageError(
+                    spec,
+                    "--loaded with a TTL: quorate load writes plain keys, but values that expire are atomic keys: remove --loaded");
+        }
         final Map<String, @Nullable Object> decided = options.decided(planned);
         decided.putAll(trace.decided(options.load()));
         decided.put("check", check.inForce(planned, options.promise(), options.target()));

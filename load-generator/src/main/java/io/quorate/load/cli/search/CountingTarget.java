@@ -60,16 +60,16 @@ final class CountingTarget implements Target {
     }
 
     @Override
-public boolean hasLocks() {
-return counted.hasLocks();
-}
+    public boolean hasLocks() {
+        return counted.hasLocks();
+    }
 
-@Override
-public boolean hasRateLimits() {
-return counted.hasRateLimits();
-}
+    @Override
+    public boolean hasRateLimits() {
+        return counted.hasRateLimits();
+    }
 
-@Override
+    @Override
     public boolean hasTtls() {
         return counted.hasTtls();
     }
@@ -189,44 +189,44 @@ return counted.hasRateLimits();
         }
 
         @Override
-public void incrementInWindow(final byte[] key, final long windowMs) {
-underWay.incrementAndGet();
-try {
-call.incrementInWindow(key, windowMs);
-} catch (final RuntimeException e) {
-underWay.decrementAndGet();
-throw e;
-}
-}
+        public void incrementInWindow(final byte[] key, final long windowMs) {
+            underWay.incrementAndGet();
+            try {
+                call.incrementInWindow(key, windowMs);
+            } catch (final RuntimeException e) {
+                underWay.decrementAndGet();
+                throw e;
+            }
+        }
 
-@Override
-public void lock(final byte[] key, final long owner, final long ttlMs) {
-underWay.incrementAndGet();
-try {
-call.lock(key, owner, ttlMs);
-} catch (final RuntimeException e) {
-underWay.decrementAndGet();
-throw e;
-}
-}
+        @Override
+        public void lock(final byte[] key, final long owner, final long ttlMs) {
+            underWay.incrementAndGet();
+            try {
+                call.lock(key, owner, ttlMs);
+            } catch (final RuntimeException e) {
+                underWay.decrementAndGet();
+                throw e;
+            }
+        }
 
-@Override
-public void unlock(final byte[] key, final long owner) {
-underWay.incrementAndGet();
-try {
-call.unlock(key, owner);
-} catch (final RuntimeException e) {
-underWay.decrementAndGet();
-throw e;
-}
-}
+        @Override
+        public void unlock(final byte[] key, final long owner) {
+            underWay.incrementAndGet();
+            try {
+                call.unlock(key, owner);
+            } catch (final RuntimeException e) {
+                underWay.decrementAndGet();
+                throw e;
+            }
+        }
 
-@Override
-public void onLock(final boolean acquired) {
-completion.onLock(acquired);
-}
+        @Override
+        public void onLock(final boolean acquired) {
+            completion.onLock(acquired);
+        }
 
-@Override
+        @Override
         public void onCounter(final long number, final boolean changed) {
             completion.onCounter(number, changed);
         }

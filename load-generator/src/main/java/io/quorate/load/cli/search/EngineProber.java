@@ -1,26 +1,16 @@
 package io.quorate.load.cli.search;
 
-import io.quorate.load.workload.Workload;
-import io.quorate.load.warmup.Warmed;
-import java.util.ArrayList;
-import org.agrona.concurrent.SystemNanoClock;
-import io.quorate.load.warmup.WarmthWatch;
-import io.quorate.load.health.BusiestThread;
-import io.quorate.load.record.Outage;
-import io.quorate.load.health.GeneratorHealth;
-import java.util.function.Consumer;
-import io.quorate.load.search.SearchText;
-import io.quorate.load.health.Stalls;
 import io.quorate.load.cli.judge.LoadChecks;
-import io.quorate.load.warmup.Warmth;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.engine.LoadEngine;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.LoadProgress;
 import io.quorate.load.engine.LoadResult;
 import io.quorate.load.engine.OperationCheck;
-import io.quorate.load.health.HealthSummary;
-import io.quorate.load.record.Histograms;
+import io.quorate.load.health.BusiestThread;
+import io.quorate.load.health.GeneratorHealth;
+import io.quorate.load.health.Stalls;
+import io.quorate.load.record.Outage;
 import io.quorate.load.record.RunRecorder;
 import io.quorate.load.report.CounterText;
 import io.quorate.load.report.RunSummary;
@@ -28,16 +18,21 @@ import io.quorate.load.report.Verdict;
 import io.quorate.load.search.EarlyStop;
 import io.quorate.load.search.ProbeResult;
 import io.quorate.load.search.Prober;
+import io.quorate.load.search.SearchText;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.slo.ResponseTimes;
-import io.quorate.target.Target;
+import io.quorate.load.warmup.Warmed;
+import io.quorate.load.warmup.Warmth;
+import io.quorate.load.warmup.WarmthWatch;
+import io.quorate.load.workload.Workload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,47 +47,52 @@ final class EngineProber implements Prober {
     private static final double NS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final double MEDIAN = 50;
 
-/** On a shared machine, the median of a light load drifts by so much without any stall. */
-private static final long DRIFT_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** On a shared machine, the median of a light load drifts by so much without any stall. */
+    private static final long DRIFT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-/** Plans an open-loop load. */
-@FunctionalInterface
-interface Planner {
-LoadPlan.Builder plan(Workload workload, int number, double rate, Duration measure, int inFlight);
-}
+    /** Plans an open-loop load. */
+    @FunctionalInterface
+    interface Planner {
+        LoadPlan.Builder plan(Workload workload, int number, double rate, Duration measure, int inFlight);
+    }
 
-private final LoadSession session;
-private final CountingTarget target;
-private final OperationCheck check;
-private final Planner planner;
-private final Workload workload;
-private final int maxInFlight;
-private final @Nullable Warmed warmed;
-private final NanoClock clock = SystemNanoClock.INSTANCE;
-private final long startNs = clock.nanoTime();
-private final List<Outage> outages = new ArrayList<>();
-private final List<String> remarks = new ArrayList<>();
-private int number;
+    private final LoadSession session;
+    private final CountingTarget target;
+    private final OperationCheck check;
+    private final Planner planner;
+    private final Workload workload;
+    private final int maxInFlight;
+    private final @Nullable Warmed warmed;
+    private final NanoClock clock = SystemNanoClock.INSTANCE;
+    private final long startNs = clock.nanoTime();
+    private final List<Outage> outages = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
+    private int number;
 
-/** Each load goes on where the one before has ended, so that no key is inserted twice. */
-private long operations;
+    /** Each load goes on where the one before has ended, so that no key is inserted twice. */
+    private long operations;
 
-private long unanswered;
-private long failedConditions;
-private long answeredConditions;
-private long noiseNs;
-private volatile @Nullable LoadEngine running;
+    private long unanswered;
+    private long failedConditions;
+    private long answeredConditions;
+    private long noiseNs;
+    private volatile @Nullable LoadEngine running;
 
-EngineProber(final LoadSession session, final LoadPlan first, final LoadChecks checks, final Planner planner, final @Nullable Warmed warmed) {
-this.session = session;
-this.target = new CountingTarget(session.target());
-this.check = checks.ofOperations();
-this.planner = planner;
-this.workload = first.workload();
-this.maxInFlight = first.maxInFlight();
-this.warmed = warmed;
-checks.loadBegins(startNs);
-}
+    EngineProber(
+            final LoadSession session,
+            final LoadPlan first,
+            final LoadChecks checks,
+            final Planner planner,
+            final @Nullable Warmed warmed) {
+        this.session = session;
+        this.target = new CountingTarget(session.target());
+        this.check = checks.ofOperations();
+        this.planner = planner;
+        this.workload = first.workload();
+        this.maxInFlight = first.maxInFlight();
+        this.warmed = warmed;
+        checks.loadBegins(startNs);
+    }
 
     /** Stops the current load. The caller must prevent further ones. */
     void stop() {
@@ -102,72 +102,95 @@ checks.loadBegins(startNs);
         }
     }
 
-@Override
-public ProbeResult probe(final double rate, final Duration measure, final EarlyStop stop) {
-return run(next(rate, measure, maxInFlight).build(), stop, remark -> remarks.add("at " + SearchText.rate(rate) + ", " + remark));
-}
+    @Override
+    public ProbeResult probe(final double rate, final Duration measure, final EarlyStop stop) {
+        return run(
+                next(rate, measure, maxInFlight).build(),
+                stop,
+                remark -> remarks.add("at " + SearchText.rate(rate) + ", " + remark));
+    }
 
-/** Runs a closed loop, once nothing of earlier loads is in flight. */
-ProbeResult probeClosed(final int inFlight, final Duration measure) {
-awaitRest();
-return run(next(1, measure, inFlight).closed(true).build(), (soFar, backlog) -> false, remark -> remarks.add("at " + inFlight + " in flight, " + remark));
-}
+    /** Runs a closed loop, once nothing of earlier loads is in flight. */
+    ProbeResult probeClosed(final int inFlight, final Duration measure) {
+        awaitRest();
+        return run(
+                next(1, measure, inFlight).closed(true).build(),
+                (soFar, backlog) -> false,
+                remark -> remarks.add("at " + inFlight + " in flight, " + remark));
+    }
 
-private LoadPlan.Builder next(final double rate, final Duration measure, final int inFlight) {
-return planner.plan(workload.skipping(operations).after(operations + (warmed == null ? 0 : warmed.writeIds())), number++, rate, measure, inFlight);
-}
+    private LoadPlan.Builder next(final double rate, final Duration measure, final int inFlight) {
+        return planner.plan(
+                workload.skipping(operations).after(operations + (warmed == null ? 0 : warmed.writeIds())),
+                number++,
+                rate,
+                measure,
+                inFlight);
+    }
 
-private ProbeResult run(final LoadPlan plan, final EarlyStop stop, final Consumer<String> onRemark) {
-final RunRecorder recorder = new RunRecorder();
-final WarmthWatch warmth = new WarmthWatch(plan, session::compilingNs);
-final BusiestThread busiest = new BusiestThread();
-try (GeneratorHealth health = GeneratorHealth.start()) {
-final LoadEngine engine = new LoadEngine(plan, target, check, recorder, clock);
-running = engine;
-if (session.isStopped()) {
-engine.stop();
-}
-warmth.startMeasuring();
-final LoadResult result = engine.run(now -> {
-second(plan, engine, recorder, now, stop);
-health.sample();
-busiest.sample();
-warmth.second(now, recorder.pace());
-if (now.phase() == LoadProgress.Phase.WARMUP) {
-health.reset();
-warmth.startMeasuring();
-}
-});
-running = null;
-recorder.endInterval(interval -> {});
-final RunSummary summary = RunSummary.of(plan, result, recorder, health.summary());
-operations += engine.nextIndex();
-outages.addAll(recorder.outages(startNs, engine.startNs() + plan.warmupNs() + result.measuredNs()));
-unanswered += summary.unanswered();
-failedConditions += recorder.failedConditions();
-answeredConditions += CounterText.answered(summary.operations());
-Warmth.lines(warmth.end(warmed, result.measuredNs()).signs()).forEach(onRemark);
-if (plan.closed()) {
-busiest.limit(health.summary()).ifPresent(onRemark);
-}
-return new ProbeResult(Observed.of(recorder, summary.seconds()), invalid(summary.verdict()), doubt(summary.verdict()), session.isStopped(),
-summary.judgedBy(List.of()).timesHoldUpTo(), Stalls.of(result.lateness()).plus(Stalls.of(health.summary().hiccups())));
-}
-}
+    private ProbeResult run(final LoadPlan plan, final EarlyStop stop, final Consumer<String> onRemark) {
+        final RunRecorder recorder = new RunRecorder();
+        final WarmthWatch warmth = new WarmthWatch(plan, session::compilingNs);
+        final BusiestThread busiest = new BusiestThread();
+        try (GeneratorHealth health = GeneratorHealth.start()) {
+            final LoadEngine engine = new LoadEngine(plan, target, check, recorder, clock);
+            running = engine;
+            if (session.isStopped()) {
+                engine.stop();
+            }
+            warmth.startMeasuring();
+            final LoadResult result = engine.run(now -> {
+                second(plan, engine, recorder, now, stop);
+                health.sample();
+                busiest.sample();
+                warmth.second(now, recorder.pace());
+                if (now.phase() == LoadProgress.Phase.WARMUP) {
+                    health.reset();
+                    warmth.startMeasuring();
+                }
+            });
+            running = null;
+            recorder.endInterval(interval -> {});
+            final RunSummary summary = RunSummary.of(plan, result, recorder, health.summary());
+            operations += engine.nextIndex();
+            outages.addAll(recorder.outages(startNs, engine.startNs() + plan.warmupNs() + result.measuredNs()));
+            unanswered += summary.unanswered();
+            failedConditions += recorder.failedConditions();
+            answeredConditions += CounterText.answered(summary.operations());
+            Warmth.lines(warmth.end(warmed, result.measuredNs()).signs()).forEach(onRemark);
+            if (plan.closed()) {
+                busiest.limit(health.summary()).ifPresent(onRemark);
+            }
+            return new ProbeResult(
+                    Observed.of(recorder, summary.seconds()),
+                    invalid(summary.verdict()),
+                    doubt(summary.verdict()),
+                    session.isStopped(),
+                    summary.judgedBy(List.of()).timesHoldUpTo(),
+                    Stalls.of(result.lateness()).plus(Stalls.of(health.summary().hiccups())));
+        }
+    }
 
-/** Of all loads, with their warm-ups and the light ones between them. Times count from the first. */
-LoadChecks.Seen seen() {
-return new LoadChecks.Seen(List.of(), outages, 0, warmed == null ? 0 : warmed.failed(), unanswered, answeredConditions, failedConditions);
-}
+    /** Of all loads, with their warm-ups and the light ones between them. Times count from the first. */
+    LoadChecks.Seen seen() {
+        return new LoadChecks.Seen(
+                List.of(),
+                outages,
+                0,
+                warmed == null ? 0 : warmed.failed(),
+                unanswered,
+                answeredConditions,
+                failedConditions);
+    }
 
-/** With those that were inserted. */
-int keysUsed() {
-return workload.maxKeys(operations);
-}
+    /** With those that were inserted. */
+    int keysUsed() {
+        return workload.maxKeys(operations);
+    }
 
-List<String> remarks() {
-return remarks;
-}
+    List<String> remarks() {
+        return remarks;
+    }
 
     private static void second(
             final LoadPlan plan,
@@ -198,33 +221,34 @@ return remarks;
         return verdict.status() == Verdict.Status.SUSPECT ? String.join("; ", verdict.reasons()) : null;
     }
 
-@Override
-public long settle(final double rate, final Duration measure) {
-if (!awaitRest()) {
-return Long.MAX_VALUE;
-}
-if (session.isStopped()) {
-return 0;
-}
-final ProbeResult light = run(next(rate, measure, maxInFlight).build(), (soFar, backlog) -> false, remark -> {});
-noiseNs = DRIFT_NS + (long) light.stalls().p99Ns();
-return ResponseTimes.percentile(light.observed(), null, MEDIAN);
-}
+    @Override
+    public long settle(final double rate, final Duration measure) {
+        if (!awaitRest()) {
+            return Long.MAX_VALUE;
+        }
+        if (session.isStopped()) {
+            return 0;
+        }
+        final ProbeResult light =
+                run(next(rate, measure, maxInFlight).build(), (soFar, backlog) -> false, remark -> {});
+        noiseNs = DRIFT_NS + (long) light.stalls().p99Ns();
+        return ResponseTimes.percentile(light.observed(), null, MEDIAN);
+    }
 
-@Override
-public long noiseNs() {
-return noiseNs;
-}
+    @Override
+    public long noiseNs() {
+        return noiseNs;
+    }
 
-/** Returns false if operations are still in flight after a minute. */
-private boolean awaitRest() {
-final long restUntilNs = clock.nanoTime() + LONGEST_REST_NS;
-while (target.underWay() > 0 && !session.isStopped()) {
-if (clock.nanoTime() - restUntilNs >= 0) {
-return false;
-}
-LockSupport.parkNanos(this, REST_PARK_NS);
-}
-return true;
-}
+    /** Returns false if operations are still in flight after a minute. */
+    private boolean awaitRest() {
+        final long restUntilNs = clock.nanoTime() + LONGEST_REST_NS;
+        while (target.underWay() > 0 && !session.isStopped()) {
+            if (clock.nanoTime() - restUntilNs >= 0) {
+                return false;
+            }
+            LockSupport.parkNanos(this, REST_PARK_NS);
+        }
+        return true;
+    }
 }

@@ -1,18 +1,12 @@
 package io.quorate.load.cli.search;
 
-import java.util.stream.Stream;
-import io.quorate.load.report.SummaryText;
-import io.quorate.load.cli.judge.RunEvents;
 import io.quorate.load.check.CheckMode;
-import io.quorate.load.cli.judge.NodeRemarks;
-import io.quorate.load.report.ViolationLog;
-import java.util.LinkedHashMap;
 import io.quorate.load.check.EarlierWrites;
-import io.quorate.load.engine.Preload;
 import io.quorate.load.cli.judge.CheckOptions;
-import io.quorate.load.cli.judge.LoadChecks;
-import io.quorate.load.verdict.SavedVerdict;
 import io.quorate.load.cli.judge.InitialValues;
+import io.quorate.load.cli.judge.LoadChecks;
+import io.quorate.load.cli.judge.NodeRemarks;
+import io.quorate.load.cli.judge.RunEvents;
 import io.quorate.load.cli.option.load.LoadTestOptions;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
@@ -20,25 +14,25 @@ import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.Version;
 import io.quorate.load.cli.session.Environment;
 import io.quorate.load.cli.session.LoadSession;
-import io.quorate.load.counter.CounterFindings;
-import io.quorate.load.counter.Counters;
 import io.quorate.load.engine.LoadPlan;
-import io.quorate.load.engine.OperationCheck;
+import io.quorate.load.engine.Preload;
 import io.quorate.load.html.HtmlReport;
 import io.quorate.load.report.EvenTime;
 import io.quorate.load.report.RunFacts;
 import io.quorate.load.report.RunFolder;
+import io.quorate.load.report.SummaryText;
+import io.quorate.load.report.ViolationLog;
 import io.quorate.load.search.Probe;
 import io.quorate.load.search.ProbeCsv;
 import io.quorate.load.search.SearchJson;
 import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.SavedVerdict;
 import io.quorate.load.verdict.Trouble;
 import io.quorate.load.warmup.Warming;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.RateProfile;
 import io.quorate.load.workload.Schedule;
 import io.quorate.load.workload.Workload;
-import io.quorate.target.TargetEvents;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -47,9 +41,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -62,10 +58,10 @@ abstract class ProbeCommand implements Callable<Integer> {
 
     private static final String CSV = "probes.csv";
 
-/** Several times what the check of a value needs, so that it leaves the heap to the load. */
-private static final int HEAP_BYTES_PER_KEY = 256;
+    /** Several times what the check of a value needs, so that it leaves the heap to the load. */
+    private static final int HEAP_BYTES_PER_KEY = 256;
 
-private static final int MAX_FOLLOWED_INSERTS = 10_000_000;
+    private static final int MAX_FOLLOWED_INSERTS = 10_000_000;
 
     @Spec
     CommandSpec spec;
@@ -76,10 +72,10 @@ private static final int MAX_FOLLOWED_INSERTS = 10_000_000;
     @Mixin
     private RunOnlyOptions ofRun;
 
-@Mixin
-private CheckOptions check;
+    @Mixin
+    private CheckOptions check;
 
-private final RunEvents events = new RunEvents();
+    private final RunEvents events = new RunEvents();
 
     /** Runs loads and reports them. */
     @FunctionalInterface
@@ -92,14 +88,16 @@ private final RunEvents events = new RunEvents();
     abstract double firstRate();
 
     /** Its loads have at least so many operations together. */
-abstract double leastOperations();
+    abstract double leastOperations();
 
-/** The operations in flight of each load, if those are closed loops; otherwise empty. */
-abstract List<Integer> closedLoops();
+    /** The operations in flight of each load, if those are closed loops; otherwise empty. */
+    abstract List<Integer> closedLoops();
 
-private int maxInFlight() {
-return closedLoops().stream().max(Integer::compare).orElse(options.load().maxInFlight());
-}
+    private int maxInFlight() {
+        return closedLoops().stream()
+                .max(Integer::compare)
+                .orElse(options.load().maxInFlight());
+    }
 
     /** Checks the options of this command, and returns the loads they describe. */
     abstract Loads loads(Mix mix);
@@ -111,10 +109,10 @@ return closedLoops().stream().max(Integer::compare).orElse(options.load().maxInF
         final Workload planned = options.newWorkload();
         final Loads loads = loads(planned.mix());
         final Map<String, @Nullable Object> decided = options.decided(planned);
-decided.put("check", check.inForce(planned, options.promise(), options.target()));
-// A file may have both.
-decided.put(closedLoops().isEmpty() ? "closed" : "rates", null);
-final Map<String, Object> resolved = options.config().resolved(decided);
+        decided.put("check", check.inForce(planned, options.promise(), options.target()));
+        // A file may have both.
+        decided.put(closedLoops().isEmpty() ? "closed" : "rates", null);
+        final Map<String, Object> resolved = options.config().resolved(decided);
         return options.config().isPrinted(resolved) ? ExitCode.OK : call(planned, resolved, loads);
     }
 
@@ -151,7 +149,8 @@ final Map<String, Object> resolved = options.config().resolved(decided);
         }
     }
 
-    private LoadPlan.Builder plan(final Workload planned, final int number, final double rate, final Duration measure, final int inFlight) {
+    private LoadPlan.Builder plan(
+            final Workload planned, final int number, final double rate, final Duration measure, final int inFlight) {
         final Schedule schedule =
                 options.load().schedule(options.workload().seed() + number, RateProfile.constant(rate));
         return options.plan(planned, schedule, measure, inFlight);
@@ -165,71 +164,114 @@ final Map<String, Object> resolved = options.config().resolved(decided);
         options.introduce(planned, "");
         try (folder;
                 LoadSession session = new LoadSession(
-                        spec,
-                        options,
-                        planned, maxInFlight(),
-                        folder.path().resolve("nodes"),
-                        events);
-ViolationLog violations = new ViolationLog(folder)) {
-final NodeRemarks nodes = new NodeRemarks(session, events);
-final CheckMode mode = check.mode(planned, session.target().promise(), options.target());
-final EarlierWrites earlier = session.guard(planned, options.workload().isPreloaded(), (long) leastOperations(), closedLoops().isEmpty() ? 0 : maxInFlight(), 0, 1);
+                        spec, options, planned, maxInFlight(), folder.path().resolve("nodes"), events);
+                ViolationLog violations = new ViolationLog(folder)) {
+            final NodeRemarks nodes = new NodeRemarks(session, events);
+            final CheckMode mode = check.mode(planned, session.target().promise(), options.target());
+            final EarlierWrites earlier = session.guard(
+                    planned,
+                    options.workload().isPreloaded(),
+                    (long) leastOperations(),
+                    closedLoops().isEmpty() ? 0 : maxInFlight(),
+                    0,
+                    1);
             final RunFacts facts =
                     new RunFacts(Version.number(), resolved, Environment.report(), session.described(planned));
             if (options.target().isLasting()) {
                 folder.notePreload(facts);
             }
-            final InitialValues values = options.workload().isPreloaded() ? InitialValues.WRITTEN : InitialValues.UNKNOWN;
-final Preload preload = values == InitialValues.WRITTEN && session.keepsValues() && planned.mix().hasPlainKeys() ? session.preload(planned, 0, 1) : null;
-final LoadPlan first = plan(planned, 0, firstRate(), Warming.LIMIT, maxInFlight()).closed(!closedLoops().isEmpty()).build();
-final LoadChecks checks = new LoadChecks(session, first, mode, followedKeys(planned), events, violations);
-checks.begin(new LoadChecks.Start(values, Workload.loadRunNumber(options.workload().seed()), preload, earlier), List.of());
-final EngineProber prober = new EngineProber(session, first, checks, this::plan, session.warm(first, checks.ofOperations(), Warming.LIMIT));
-session.onStop(prober::stop);
-nodes.startMeasuring(0);
-return probe(folder, session, facts, time, shown -> judge(loads.make(prober, shown), prober, checks, nodes, shown));
+            final InitialValues values =
+                    options.workload().isPreloaded() ? InitialValues.WRITTEN : InitialValues.UNKNOWN;
+            final Preload preload = values == InitialValues.WRITTEN
+                            && session.keepsValues()
+                            && planned.mix().hasPlainKeys()
+                    ? session.preload(planned, 0, 1)
+                    : null;
+            final LoadPlan first = plan(planned, 0, firstRate(), Warming.LIMIT, maxInFlight())
+                    .closed(!closedLoops().isEmpty())
+                    .build();
+            final LoadChecks checks = new LoadChecks(session, first, mode, followedKeys(planned), events, violations);
+            checks.begin(
+                    new LoadChecks.Start(
+                            values, Workload.loadRunNumber(options.workload().seed()), preload, earlier),
+                    List.of());
+            final EngineProber prober = new EngineProber(
+                    session, first, checks, this::plan, session.warm(first, checks.ofOperations(), Warming.LIMIT));
+            session.onStop(prober::stop);
+            nodes.startMeasuring(0);
+            return probe(
+                    folder,
+                    session,
+                    facts,
+                    time,
+                    shown -> judge(loads.make(prober, shown), prober, checks, nodes, shown));
         } catch (final IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "cannot write to " + folder.path() + ": " + FileErrors.of(e), e);
         }
     }
 
     /** Nobody knows how far a search will insert. */
-private static int followedKeys(final Workload planned) {
-return (int) Math.min(planned.keyCount() + (planned.mix().hasInserts() ? MAX_FOLLOWED_INSERTS : 0), Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_KEY);
-}
+    private static int followedKeys(final Workload planned) {
+        return (int) Math.min(
+                planned.keyCount() + (planned.mix().hasInserts() ? MAX_FOLLOWED_INSERTS : 0),
+                Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_KEY);
+    }
 
-/** Shows and saves what a run would remark on. */
-private static LoadVerdict judge(final LoadVerdict ofLoads, final EngineProber prober, final LoadChecks checks, final NodeRemarks nodes, final Shown shown) throws InterruptedException {
-nodes.recorded().endInterval(interval -> {});
-final List<String> ofNodes = nodes.describe(shown.outcome::put, 0, SummaryText.Detail.BRIEF);
-final LoadChecks.Result found = checks.finish(prober.seen());
-final LoadVerdict verdict = found.with(ofLoads);
-shown.line(verdict.headline("result", verdict.doubtOfTimes()));
-Stream.of(found.failover() == null ? List.<String>of() : found.failover().lines(), found.lines(), prober.remarks(), ofNodes).flatMap(List::stream).forEach(shown::line);
-shown.outcome.putAll(found.sections());
-shown.outcome.put("keysUsed", prober.keysUsed());
-shown.outcome.put(SavedVerdict.REMARKS, Stream.of(found.remarks(), prober.remarks(), nodes.remarks()).flatMap(List::stream).toList());
-return verdict;
-}
+    /** Shows and saves what a run would remark on. */
+    private static LoadVerdict judge(
+            final LoadVerdict ofLoads,
+            final EngineProber prober,
+            final LoadChecks checks,
+            final NodeRemarks nodes,
+            final Shown shown)
+            throws InterruptedException {
+        nodes.recorded().endInterval(interval -> {});
+        final List<String> ofNodes = nodes.describe(shown.outcome::put, 0, SummaryText.Detail.BRIEF);
+        final LoadChecks.Result found = checks.finish(prober.seen());
+        final LoadVerdict verdict = found.with(ofLoads);
+        shown.line(verdict.headline("result", verdict.doubtOfTimes()));
+        Stream.of(
+                        found.failover() == null
+                                ? List.<String>of()
+                                : found.failover().lines(),
+                        found.lines(),
+                        prober.remarks(),
+                        ofNodes)
+                .flatMap(List::stream)
+                .forEach(shown::line);
+        shown.outcome.putAll(found.sections());
+        shown.outcome.put("keysUsed", prober.keysUsed());
+        shown.outcome.put(
+                SavedVerdict.REMARKS,
+                Stream.of(found.remarks(), prober.remarks(), nodes.remarks())
+                        .flatMap(List::stream)
+                        .toList());
+        return verdict;
+    }
 
-/** All loads, and their judgement. */
-@FunctionalInterface
-private interface Work {
-LoadVerdict run(Shown shown) throws InterruptedException;
-}
+    /** All loads, and their judgement. */
+    @FunctionalInterface
+    private interface Work {
+        LoadVerdict run(Shown shown) throws InterruptedException;
+    }
 
-/** Creates the files only now, so that a failed or interrupted start leaves the folder reusable. */
+    /** Creates the files only now, so that a failed or interrupted start leaves the folder reusable. */
     private int probe(
             final RunFolder folder,
             final LoadSession session,
-            final RunFacts facts, final EvenTime time, final Work work)
+            final RunFacts facts,
+            final EvenTime time,
+            final Work work)
             throws IOException, InterruptedException {
         final String name = spec.name() + ".json";
         final Path file = folder.path().resolve(CSV);
         folder.writeJson(name, SearchJson.running(spec.name(), facts, time.startedAt()));
         try (PrintWriter csv = new PrintWriter(Files.newBufferedWriter(file, StandardCharsets.UTF_8))) {
-            final Shown shown = new Shown(spec.commandLine().getOut(), csv, closedLoops().isEmpty() ? ProbeCsv.HEADER : ProbeCsv.CLOSED_HEADER);
-final LoadVerdict verdict = work.run(shown);
+            final Shown shown = new Shown(
+                    spec.commandLine().getOut(),
+                    csv,
+                    closedLoops().isEmpty() ? ProbeCsv.HEADER : ProbeCsv.CLOSED_HEADER);
+            final LoadVerdict verdict = work.run(shown);
             final int exitCode = verdict.exitCode();
             final int ifUnsaved = verdict.with(Trouble.UNWRITTEN_FILES, 1).exitCode();
             options.transportLines().forEach(shown::line);

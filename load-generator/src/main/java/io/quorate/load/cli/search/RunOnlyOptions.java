@@ -14,8 +14,6 @@ final class RunOnlyOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    
-
     @Option(names = "--shard", paramLabel = "K/N", hidden = true)
     private @Nullable String shard;
 
@@ -23,7 +21,7 @@ final class RunOnlyOptions {
     private Overload overload;
 
     void check() {
-        
+
         if (shard != null) {
             throw new UsageError(
                     spec,

@@ -1,6 +1,5 @@
 package io.quorate.load.cli.search;
 
-import org.jspecify.annotations.Nullable;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.UsageError;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -102,16 +102,16 @@ public final class SearchCommand extends ProbeCommand {
             description = "Precision of the maximum, and size of each step up or down (default: 2%%).")
     private String resolution;
 
-@Option(names = "--closed", paramLabel = "COUNT", hidden = true)
-private @Nullable String closed;
+    @Option(names = "--closed", paramLabel = "COUNT", hidden = true)
+    private @Nullable String closed;
 
-@Override
-List<Integer> closedLoops() {
-if (closed != null) {
-throw new UsageError(spec, "--closed=" + closed + " has no rate, but search varies the rate: remove it");
-}
-return List.of();
-}
+    @Override
+    List<Integer> closedLoops() {
+        if (closed != null) {
+            throw new UsageError(spec, "--closed=" + closed + " has no rate, but search varies the rate: remove it");
+        }
+        return List.of();
+    }
 
     @Override
     double firstRate() {

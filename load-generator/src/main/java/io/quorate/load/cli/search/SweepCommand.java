@@ -1,12 +1,10 @@
 package io.quorate.load.cli.search;
 
-import io.quorate.load.search.Probe;
-import java.util.Objects;
-import io.quorate.load.cli.option.load.PacingOptions;
-import java.util.function.Consumer;
-import io.quorate.load.search.ClosedSweep;
 import io.quorate.load.cli.option.Durations;
+import io.quorate.load.cli.option.load.PacingOptions;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.search.ClosedSweep;
+import io.quorate.load.search.Probe;
 import io.quorate.load.search.SearchJson;
 import io.quorate.load.search.Sweep;
 import io.quorate.load.search.SweepRates;
@@ -15,8 +13,9 @@ import io.quorate.load.search.SweepText;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.workload.Mix;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  quorate sweep --target quorate://a:7001,b:7001,c:7001 --rates 1k,2k,5k",
             "  quorate sweep --target redis://127.0.0.1:6379 --closed 1,8,64,512",
-"  quorate sweep --rates 1k..50k/log10 --duration 30s --slo 'p99<10ms'      10 rates, evenly"
+            "  quorate sweep --rates 1k..50k/log10 --duration 30s --slo 'p99<10ms'      10 rates, evenly"
                     + " spaced on a logarithmic scale",
             "",
             "Exit code 1 means that a rate missed an objective, that operations queued up or, without --slo, that one failed;"
@@ -48,13 +47,16 @@ public final class SweepCommand extends ProbeCommand {
     @Option(
             names = "--rates",
             paramLabel = "RATES",
-            
             description = "A list such as 1k,2k,5k, or a range and a count such as 1k..50k/log10.")
     private @Nullable String rates;
 
-@Option(names = "--closed", paramLabel = "COUNTS", description = "In place of --rates: closed loops with so many operations in flight, such as 1,8,64,512. They show throughput against"
-+ " concurrency. Their times are service times, which hide stalls (coordinated omission).")
-private @Nullable String closed;
+    @Option(
+            names = "--closed",
+            paramLabel = "COUNTS",
+            description =
+                    "In place of --rates: closed loops with so many operations in flight, such as 1,8,64,512. They show throughput against"
+                            + " concurrency. Their times are service times, which hide stalls (coordinated omission).")
+    private @Nullable String closed;
 
     @Option(
             names = "--duration",
@@ -83,46 +85,53 @@ private @Nullable String closed;
     @Override
     double firstRate() {
         return rates == null ? 1 : parseRates().get(0);
-}
+    }
 
-@Override
-List<Integer> closedLoops() {
-if (rates != null) {
-if (spec.commandLine().getParseResult().hasMatchedOption("--closed")) {
-throw new UsageError(spec, "--closed=" + closed + " has no rate, but --rates names some: remove one of them");
-}
-return List.of();
-}
-if (closed == null) {
-throw new UsageError(spec, "Missing required option: '--rates=RATES' or '--closed=COUNTS'");
-}
-try {
-return SweepRates.parseCounts(closed, PacingOptions.MAX_IN_FLIGHT);
-} catch (final IllegalArgumentException e) {
-throw new UsageError(spec, "--" + e.getMessage(), e);
-}
-}
+    @Override
+    List<Integer> closedLoops() {
+        if (rates != null) {
+            if (spec.commandLine().getParseResult().hasMatchedOption("--closed")) {
+                throw new UsageError(
+                        spec, "--closed=" + closed + " has no rate, but --rates names some: remove one of them");
+            }
+            return List.of();
+        }
+        if (closed == null) {
+            throw new UsageError(spec, "Missing required option: '--rates=RATES' or '--closed=COUNTS'");
+        }
+        try {
+            return SweepRates.parseCounts(closed, PacingOptions.MAX_IN_FLIGHT);
+        } catch (final IllegalArgumentException e) {
+            throw new UsageError(spec, "--" + e.getMessage(), e);
+        }
+    }
 
     @Override
     double leastOperations() {
-        return rates == null ? Integer.MAX_VALUE : parseRates().stream().mapToDouble(Double::doubleValue).sum()
-                * duration.plus(options.load().warmup()).toSeconds();
+        return rates == null
+                ? Integer.MAX_VALUE
+                : parseRates().stream().mapToDouble(Double::doubleValue).sum()
+                        * duration.plus(options.load().warmup()).toSeconds();
     }
 
     @Override
     Loads loads(final Mix mix) {
         final List<Double> parsedRates = rates == null ? List.of() : parseRates();
-if (rates == null && mix.hasInserts()) {
-throw new UsageError(spec, "--closed with inserts, mix=" + mix + ": the number of keys would have no limit; use --rates, or quorate run --closed with --ops");
-}
+        if (rates == null && mix.hasInserts()) {
+            throw new UsageError(
+                    spec,
+                    "--closed with inserts, mix=" + mix
+                            + ": the number of keys would have no limit; use --rates, or quorate run --closed with --ops");
+        }
         checkLength("--duration", duration);
         checkLength("--settle", settle);
         final List<Objective> parsed = options.objectives(objectives, mix);
         return (prober, shown) -> {
             (rates == null ? SweepText.closedHeader() : List.of(SweepText.header())).forEach(shown::line);
-final Consumer<Probe> show = each -> shown.probe(each, SweepText.row(each));
-final SweepResult result = rates == null ? ClosedSweep.run(closedLoops(), parsed, inFlight -> prober.probeClosed(inFlight, duration), show)
-: new Sweep(parsedRates, parsed, duration, settle, prober, show).run();
+            final Consumer<Probe> show = each -> shown.probe(each, SweepText.row(each));
+            final SweepResult result = rates == null
+                    ? ClosedSweep.run(closedLoops(), parsed, inFlight -> prober.probeClosed(inFlight, duration), show)
+                    : new Sweep(parsedRates, parsed, duration, settle, prober, show).run();
             shown.outcome(SearchJson.members(result));
             if (result.reason() != null) {
                 shown.line("why " + result.reason());

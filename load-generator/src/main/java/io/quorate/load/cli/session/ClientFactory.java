@@ -28,7 +28,7 @@ final class ClientFactory {
      */
     private static final Duration RING_REFRESH = Duration.ofSeconds(2);
 
-private static final Duration SPACE_REFRESH = Duration.ofMillis(100);
+    private static final Duration SPACE_REFRESH = Duration.ofMillis(100);
 
     private final CommandSpec spec;
     private final ClientOptions options;
@@ -69,12 +69,22 @@ private static final Duration SPACE_REFRESH = Duration.ofMillis(100);
     }
 
     QuorateClient connectForSpace(final String servers) {
-final Duration dialTimeout = options.reach().dialTimeout();
-return Connector.connect(builder -> builder.ringRefreshInterval(SPACE_REFRESH).ringRefreshGap(SPACE_REFRESH).target(servers).dialTimeout(dialTimeout),
-options.client(), options.reach().transport(GrpcTransportOptions.DEFAULT.maxInFlightPerNode(), dialTimeout, options.reach().tls().files()), spec);
-}
+        final Duration dialTimeout = options.reach().dialTimeout();
+        return Connector.connect(
+                builder -> builder.ringRefreshInterval(SPACE_REFRESH)
+                        .ringRefreshGap(SPACE_REFRESH)
+                        .target(servers)
+                        .dialTimeout(dialTimeout),
+                options.client(),
+                options.reach()
+                        .transport(
+                                GrpcTransportOptions.DEFAULT.maxInFlightPerNode(),
+                                dialTimeout,
+                                options.reach().tls().files()),
+                spec);
+    }
 
-QuorateClient connect(final EmbeddedCluster cluster, final ClientListener listener) {
+    QuorateClient connect(final EmbeddedCluster cluster, final ClientListener listener) {
         return Connector.connect(
                 builder -> limits(builder, listener).seeds(cluster.addresses()),
                 options.client(),

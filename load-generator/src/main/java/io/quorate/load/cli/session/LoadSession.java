@@ -57,7 +57,7 @@ public final class LoadSession implements AutoCloseable {
     private final boolean mustFit;
     private final Target target;
     private final Compilers compilers;
-private SpaceWatch space = SpaceWatch.none();
+    private SpaceWatch space = SpaceWatch.none();
 
     /** Opens the target. */
     public LoadSession(
@@ -121,29 +121,29 @@ private SpaceWatch space = SpaceWatch.none();
     }
 
     /** Runs an action when loads must end: at Ctrl-C, or before a server is full. */
-public void onStop(final Runnable action) {
-interruption.onRequest(action);
-space.onFull(action);
-}
+    public void onStop(final Runnable action) {
+        interruption.onRequest(action);
+        space.onFull(action);
+    }
 
-/** {@return whether loads must end} */
-public boolean isStopped() {
-return interruption.isRequested() || space.problem() != null;
-}
+    /** {@return whether loads must end} */
+    public boolean isStopped() {
+        return interruption.isRequested() || space.problem() != null;
+    }
 
-/** {@return why they must end for lack of space, or null} */
-public @Nullable String spaceProblem() {
-return space.problem();
-}
+    /** {@return why they must end for lack of space, or null} */
+    public @Nullable String spaceProblem() {
+        return space.problem();
+    }
 
-private void requireSpace() {
-final String problem = space.problem();
-if (problem != null) {
-throw new CommandFailure(ExitCode.USAGE, problem);
-}
-}
+    private void requireSpace() {
+        final String problem = space.problem();
+        if (problem != null) {
+            throw new CommandFailure(ExitCode.USAGE, problem);
+        }
+    }
 
-/** Reports nodes that this session started and that stopped by themselves. */
+    /** Reports nodes that this session started and that stopped by themselves. */
     public void warnOfCasualties() {
         final ReplicaView replicas = replicas();
         final String casualties = replicas == null ? null : replicas.casualties();
@@ -160,14 +160,16 @@ throw new CommandFailure(ExitCode.USAGE, problem);
     public @Nullable EarlierWrites guard(
             final Workload workload,
             final boolean isPreloaded,
-            final long operations, final int closedLoop,
+            final long operations,
+            final int closedLoop,
             final int shard,
             final int shards)
             throws InterruptedException {
         final long timeoutNs = client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS;
         if (mustFit) {
-            space = new SpaceGuard(target, timeoutNs, interruption::isRequested).check(workload, isPreloaded, operations, closedLoop);
-requireSpace();
+            space = new SpaceGuard(target, timeoutNs, interruption::isRequested)
+                    .check(workload, isPreloaded, operations, closedLoop);
+            requireSpace();
         }
         final WriteGuard guard = new WriteGuard(target, timeoutNs, interruption::isRequested, shard, shards);
         if (isGuarded) {
@@ -184,8 +186,8 @@ requireSpace();
                 .shard(shard, shards);
         final PreloadProgress shown = new PreloadProgress(System.err, output.style(), workload.preloadedKeys());
         final String problem = preload.run(shown::begun, () -> interruption.isRequested() || !space.admitsWrite());
-shown.end();
-requireSpace();
+        shown.end();
+        requireSpace();
         if (problem != null) {
             throw new CommandFailure(ExitCode.CANNOT_CONNECT, "the keys could not be written: " + problem);
         }
@@ -270,7 +272,7 @@ requireSpace();
         output.say("warming until speed and JIT compilation are steady, for at most "
                 + TimeUnit.NANOSECONDS.toSeconds(warming.plan().totalNs()) + " s");
         final Warmed warmed = warming.run(target, check, compilers::busyNs, this::onStop);
-requireSpace();
+        requireSpace();
         if (interruption.isRequested()) {
             throw new CommandFailure(ExitCode.INTERRUPTED, INTERRUPTED_EARLY);
         }
@@ -296,6 +298,6 @@ requireSpace();
     @Override
     public void close() {
         space.close();
-target.close();
+        target.close();
     }
 }

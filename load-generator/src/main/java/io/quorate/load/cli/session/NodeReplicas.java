@@ -1,47 +1,50 @@
 package io.quorate.load.cli.session;
 
 import io.quorate.QuorateClient;
-import io.quorate.target.ServerSpace;
-import java.util.Objects;
-import io.quorate.metrics.ClientListener;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.quorate.load.target.QuorateTarget;
+import io.quorate.metrics.ClientListener;
+import io.quorate.target.ServerSpace;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /** Quorate's nodes as a load's replicas. The load's client hears of their space too seldom to watch it, so a second one does. */
 final class NodeReplicas implements QuorateTarget.Cluster {
-/** More than a node can take between two refreshes of the load's client. */
-private static final long AMPLE_BYTES = 1L << 30;
+    /** More than a node can take between two refreshes of the load's client. */
+    private static final long AMPLE_BYTES = 1L << 30;
 
-private final QuorateTarget.Cluster connection;
-private final Supplier<QuorateClient> newWatcher;
-private boolean wasAsked;
-private @Nullable QuorateClient watcher;
+    private final QuorateTarget.Cluster connection;
+    private final Supplier<QuorateClient> newWatcher;
+    private boolean wasAsked;
+    private @Nullable QuorateClient watcher;
 
-NodeReplicas(final QuorateTarget.Cluster connection, final Supplier<QuorateClient> newWatcher) {
-this.connection = connection;
-this.newWatcher = newWatcher;
-}
+    NodeReplicas(final QuorateTarget.Cluster connection, final Supplier<QuorateClient> newWatcher) {
+        this.connection = connection;
+        this.newWatcher = newWatcher;
+    }
 
-@Override
-public QuorateClient connect(final ClientListener listener) throws InterruptedException {
-return connection.connect(listener);
-}
+    @Override
+    public QuorateClient connect(final ClientListener listener) throws InterruptedException {
+        return connection.connect(listener);
+    }
 
-/** The first answer is fresh from the load's start. */
-@Override
-public synchronized List<ServerSpace> space(final QuorateClient client, final double share) {
-if (wasAsked && watcher == null && connection.space(client, share).stream().anyMatch(node -> node.freeBytes() < AMPLE_BYTES)) {
-watcher = newWatcher.get();
-}
-wasAsked = true;
-return connection.space(Objects.requireNonNullElse(watcher, client), share);
-}
+    /** The first answer is fresh from the load's start. */
+    @Override
+    public synchronized List<ServerSpace> space(final QuorateClient client, final double share) {
+        if (wasAsked
+                && watcher == null
+                && connection.space(client, share).stream().anyMatch(node -> node.freeBytes() < AMPLE_BYTES)) {
+            watcher = newWatcher.get();
+        }
+        wasAsked = true;
+        return connection.space(Objects.requireNonNullElse(watcher, client), share);
+    }
 
-@Override
-public synchronized void close() {
-if (watcher != null) {
-watcher.close();
-}
-}
+    @Override
+    public synchronized void close() {
+        if (watcher != null) {
+            watcher.close();
+        }
+    }
 }

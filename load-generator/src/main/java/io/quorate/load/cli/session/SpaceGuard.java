@@ -1,10 +1,10 @@
 package io.quorate.load.cli.session;
 
-import io.quorate.load.workload.OperationType;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.workload.ChangedKeys;
 import io.quorate.load.workload.Footprint;
+import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.ServerSpace;
@@ -43,25 +43,29 @@ public final class SpaceGuard {
     }
 
     /** Refuses a load of so many operations if it does not fit by an estimate. Returns a watch of its real use, which the caller closes. A closed loop begins so many operations at once. */
-public SpaceWatch check(final Workload workload, final boolean isPreloaded, final long operations, final int closedLoop)
+    public SpaceWatch check(
+            final Workload workload, final boolean isPreloaded, final long operations, final int closedLoop)
             throws InterruptedException {
         final List<ServerSpace> servers = target.space();
         final double wanted = servers.isEmpty() ? 0 : spaceOf(Footprint.of(workload, isPreloaded, operations));
-        if (!isPreloaded && workload.mix().included().stream().allMatch(type -> type == OperationType.GET || type == OperationType.MGET)) {
-return SpaceWatch.none();
-}
-final double copies = servers.stream().mapToDouble(ServerSpace::share).sum();
-final long keyCount = servers.stream().mapToLong(ServerSpace::keyCount).sum();
-if (servers.stream().noneMatch(server -> overflows(server, wanted)) && (keyCount == 0 || keyCount != Math.round(copies * workload.keyCount()))) {
-return watch(servers, workload, closedLoop);
-}
+        if (!isPreloaded
+                && workload.mix().included().stream()
+                        .allMatch(type -> type == OperationType.GET || type == OperationType.MGET)) {
+            return SpaceWatch.none();
+        }
+        final double copies = servers.stream().mapToDouble(ServerSpace::share).sum();
+        final long keyCount = servers.stream().mapToLong(ServerSpace::keyCount).sum();
+        if (servers.stream().noneMatch(server -> overflows(server, wanted))
+                && (keyCount == 0 || keyCount != Math.round(copies * workload.keyCount()))) {
+            return watch(servers, workload, closedLoop);
+        }
         // What the load overwrites frees its space. A sample cannot tell a few other keys from a part of the load's,
         // only from all of them.
         final Footprint present = present(workload);
         final boolean isCountExact = workload.replay() != null || present.keys() >= workload.keyCount();
         if (isCountExact && keyCount == Math.round(copies * present.keys())) {
-return SpaceWatch.none();
-}
+            return SpaceWatch.none();
+        }
         final double more = wanted - spaceOf(present);
         for (final ServerSpace server : servers) {
             if (overflows(server, more)) {
@@ -74,15 +78,22 @@ return SpaceWatch.none();
                                 more * server.share() / MEGABYTE,
                                 server.server(),
                                 server.freeBytes() / MEGABYTE,
-                                server.keyCount() > 0 ? String.format(Locale.ROOT, " and holds %,d keys", server.keyCount()) : " for it and all other keys", SpaceWatch.adviceOn(server)));
-}
-}
-return watch(servers, workload, closedLoop);
-}
+                                server.keyCount() > 0
+                                        ? String.format(Locale.ROOT, " and holds %,d keys", server.keyCount())
+                                        : " for it and all other keys",
+                                SpaceWatch.adviceOn(server)));
+            }
+        }
+        return watch(servers, workload, closedLoop);
+    }
 
-private SpaceWatch watch(final List<ServerSpace> servers, final Workload workload, final int closedLoop) {
-return SpaceWatch.start(target::space, servers,
-(long) spaceOf(new Footprint(1, (double) workload.keySize() + workload.valueSizes().max())), workload.mix().changesPlainKeys() ? closedLoop : 0);
+    private SpaceWatch watch(final List<ServerSpace> servers, final Workload workload, final int closedLoop) {
+        return SpaceWatch.start(
+                target::space,
+                servers,
+                (long) spaceOf(new Footprint(
+                        1, (double) workload.keySize() + workload.valueSizes().max())),
+                workload.mix().changesPlainKeys() ? closedLoop : 0);
     }
 
     private static double spaceOf(final Footprint data) {

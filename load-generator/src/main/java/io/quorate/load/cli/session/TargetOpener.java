@@ -1,6 +1,5 @@
 package io.quorate.load.cli.session;
 
-import io.quorate.load.counter.ExpiringCheck;
 import io.quorate.error.QuorateException;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.cli.option.ClientOptions;
@@ -12,6 +11,7 @@ import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.counter.Counters;
+import io.quorate.load.counter.ExpiringCheck;
 import io.quorate.load.target.NoOpTarget;
 import io.quorate.load.target.QuorateTarget;
 import io.quorate.load.workload.OperationType;
@@ -64,9 +64,9 @@ public final class TargetOpener {
         final Target target = create(
                 name, clients.forGetsOf(workload.mix().maxKeysAtOnce()), showingWarnings(events, isOpening), logs);
         if (target instanceof QuorateTarget quorate && workload.ttlMs() > 0) {
-quorate.useAtomicValues();
-}
-boolean isConnected = false;
+            quorate.useAtomicValues();
+        }
+        boolean isConnected = false;
         try {
             target.connect();
             requireFit(name, target, workload.replay());
@@ -74,8 +74,8 @@ boolean isConnected = false;
             requireCounters(name, target, workload);
             requireMultiGets(name, target, workload);
             requireTtls(name, target, workload);
-requireExpiring(name, workload, OperationType.LOCK, target.hasLocks());
-requireExpiring(name, workload, OperationType.LIMIT, target.hasRateLimits());
+            requireExpiring(name, workload, OperationType.LOCK, target.hasLocks());
+            requireExpiring(name, workload, OperationType.LIMIT, target.hasRateLimits());
             requireHeap(name, workload);
             isConnected = true;
             return target;
@@ -145,16 +145,17 @@ requireExpiring(name, workload, OperationType.LIMIT, target.hasRateLimits());
         requireHeapForKeys(workload, Counters.BYTES_PER_KEY, "cas or increment", "counters");
     }
 
-    private void requireExpiring(final TargetName name, final Workload workload, final OperationType type, final boolean isAble) {
-if (workload.mix().includes(type)) {
-if (!isAble) {
-throw cannotDo(name, workload, type.label() + "s");
-}
-requireHeapForKeys(workload, ExpiringCheck.BYTES_PER_KEY, type.label(), type.label() + "s");
-}
-}
+    private void requireExpiring(
+            final TargetName name, final Workload workload, final OperationType type, final boolean isAble) {
+        if (workload.mix().includes(type)) {
+            if (!isAble) {
+                throw cannotDo(name, workload, type.label() + "s");
+            }
+            requireHeapForKeys(workload, ExpiringCheck.BYTES_PER_KEY, type.label(), type.label() + "s");
+        }
+    }
 
-private void requireFit(final TargetName name, final Target target, final @Nullable Replay replay) {
+    private void requireFit(final TargetName name, final Target target, final @Nullable Replay replay) {
         if (replay == null) {
             return;
         }
@@ -178,7 +179,8 @@ private void requireFit(final TargetName name, final Target target, final @Nulla
     }
 
     private void requireTtls(final TargetName name, final Target target, final Workload workload) {
-        if (workload.ttlMs() == 0 || (!workload.mix().hasPlainKeys() && !workload.mix().hasCounters())) {
+        if (workload.ttlMs() == 0
+                || (!workload.mix().hasPlainKeys() && !workload.mix().hasCounters())) {
             return;
         }
         if (!target.hasTtls()) {
@@ -240,7 +242,8 @@ private void requireFit(final TargetName name, final Target target, final @Nulla
             return clients.connect(name.text(), reach.dialTimeout(), listener);
         };
         return reach.transportKind() == TransportKind.REDIS
-                ? new RedisReplicas(connection, reach.redisServers()) : new NodeReplicas(connection, () -> clients.connectForSpace(name.text()));
+                ? new RedisReplicas(connection, reach.redisServers())
+                : new NodeReplicas(connection, () -> clients.connectForSpace(name.text()));
     }
 
     private Target quorate(final TargetName name, final QuorateTarget.Cluster cluster, final TargetEvents events) {

@@ -1,7 +1,5 @@
 package io.quorate.target.etcd;
 
-import io.quorate.target.ServerSpace;
-import java.util.List;
 import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
 import io.quorate.etcd.EtcdClient;
@@ -17,12 +15,14 @@ import io.quorate.etcd.rpc.StatusRequest;
 import io.quorate.etcd.rpc.StatusResponse;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
+import io.quorate.target.ServerSpace;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +44,7 @@ final class EtcdTarget implements Target {
 
     private final TargetConfig config;
     private final EtcdClient client;
-private final EtcdSpace space;
+    private final EtcdSpace space;
     private final boolean serializable;
     private final byte[] prefix;
     private volatile Map<String, String> facts = Map.of();
@@ -60,14 +60,14 @@ private final EtcdSpace space;
         final TargetConfig.Tls tls = config.tls();
         final TargetEvents events = config.events();
         final EtcdOptions options = new EtcdOptions(
-                        config.servers(),
-                        config.user(),
-                        config.password(),
-                        tls == null ? null : new EtcdOptions.Tls(tls.ca(), tls.certificate(), tls.key()),
-                        config.passwordFile());
-this.client = new EtcdClient(options,
-                (server, connected) -> events.event(connected ? "connected" : "disconnected", server, null));
-this.space = new EtcdSpace(client, options);
+                config.servers(),
+                config.user(),
+                config.password(),
+                tls == null ? null : new EtcdOptions.Tls(tls.ca(), tls.certificate(), tls.key()),
+                config.passwordFile());
+        this.client = new EtcdClient(
+                options, (server, connected) -> events.event(connected ? "connected" : "disconnected", server, null));
+        this.space = new EtcdSpace(client, options);
     }
 
     @Override
@@ -128,11 +128,11 @@ this.space = new EtcdSpace(client, options);
     }
 
     @Override
-public List<ServerSpace> space() {
-return space.read();
-}
+    public List<ServerSpace> space() {
+        return space.read();
+    }
 
-@Override
+    @Override
     public boolean hasCounters() {
         return true;
     }

@@ -4,8 +4,8 @@ package io.quorate.target.redis;
 enum Answer {
     NOTHING,
     VALUE,
-/** Null if the lock was taken. */
-LOCK,
+    /** Null if the lock was taken. */
+    LOCK,
     /** One for each key of a multi-get. */
     VALUES,
     /** A number as {@link CounterScripts} describes it. */

@@ -16,12 +16,14 @@ final class CounterScripts {
             + "if n == ARGV[1] then return redis.call('INCR', KEYS[1]) end return 0 - n";
 
     /** The usual fixed window. */
-static final String INCREMENT_IN_WINDOW = "local n = redis.call('INCR', KEYS[1]) if n == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[1]) end return n";
+    static final String INCREMENT_IN_WINDOW =
+            "local n = redis.call('INCR', KEYS[1]) if n == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[1]) end return n";
 
-/** A lock's value is its owner. The answer is of no interest. */
-static final String UNLOCK = "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0";
+    /** A lock's value is its owner. The answer is of no interest. */
+    static final String UNLOCK =
+            "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0";
 
-private CounterScripts() {}
+    private CounterScripts() {}
 
     static void report(final long answer, final Target.Completion completion) {
         completion.onCounter(Math.abs(answer), answer > 0);

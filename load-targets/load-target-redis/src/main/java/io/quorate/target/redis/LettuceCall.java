@@ -71,35 +71,37 @@ final class LettuceCall implements Target.Call {
         send(Answer.COUNTER, server -> server.eval(CounterScripts.GET, ScriptOutputType.INTEGER, keys));
     }
 
-@Override
-public void compareAndSet(final byte[] key, final long expected) {
-eval(Answer.COUNTER, CounterScripts.COMPARE_AND_SET, key, expected);
-}
+    @Override
+    public void compareAndSet(final byte[] key, final long expected) {
+        eval(Answer.COUNTER, CounterScripts.COMPARE_AND_SET, key, expected);
+    }
 
-@Override
-public void incrementInWindow(final byte[] key, final long windowMs) {
-eval(Answer.COUNTER, CounterScripts.INCREMENT_IN_WINDOW, key, windowMs);
-}
+    @Override
+    public void incrementInWindow(final byte[] key, final long windowMs) {
+        eval(Answer.COUNTER, CounterScripts.INCREMENT_IN_WINDOW, key, windowMs);
+    }
 
-@Override
-public void lock(final byte[] key, final long owner, final long ttlMs) {
-final byte[] own = key.clone();
-send(Answer.LOCK, server -> server.set(own, digitsOf(owner), SetArgs.Builder.nx().px(ttlMs)));
-}
+    @Override
+    public void lock(final byte[] key, final long owner, final long ttlMs) {
+        final byte[] own = key.clone();
+        send(
+                Answer.LOCK,
+                server -> server.set(own, digitsOf(owner), SetArgs.Builder.nx().px(ttlMs)));
+    }
 
-@Override
-public void unlock(final byte[] key, final long owner) {
-eval(Answer.NOTHING, CounterScripts.UNLOCK, key, owner);
-}
+    @Override
+    public void unlock(final byte[] key, final long owner) {
+        eval(Answer.NOTHING, CounterScripts.UNLOCK, key, owner);
+    }
 
-private void eval(final Answer answer, final String script, final byte[] key, final long argument) {
-final byte[][] keys = {key.clone()};
-send(answer, server -> server.eval(script, ScriptOutputType.INTEGER, keys, digitsOf(argument)));
-}
+    private void eval(final Answer answer, final String script, final byte[] key, final long argument) {
+        final byte[][] keys = {key.clone()};
+        send(answer, server -> server.eval(script, ScriptOutputType.INTEGER, keys, digitsOf(argument)));
+    }
 
-private static byte[] digitsOf(final long number) {
-return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
-}
+    private static byte[] digitsOf(final long number) {
+        return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
+    }
 
     @Override
     public void increment(final byte[] key) {
@@ -181,9 +183,9 @@ return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
                 passValues(values);
             }
             if (answer == Answer.LOCK) {
-completion.onLock(result != null);
-}
-if (answer == Answer.COUNTER && result instanceof Long number) {
+                completion.onLock(result != null);
+            }
+            if (answer == Answer.COUNTER && result instanceof Long number) {
                 CounterScripts.report(number, completion);
             }
             completion.onDone(answer == Answer.VALUE && found == null ? Outcome.ABSENT : Outcome.OK, null);

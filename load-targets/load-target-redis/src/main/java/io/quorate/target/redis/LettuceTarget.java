@@ -51,9 +51,9 @@ final class LettuceTarget implements Target {
     private final List<Map<String, String>> facts = new ArrayList<>();
     private final List<Promise> promises = new ArrayList<>();
     private final Set<Eviction> evictions = EnumSet.of(Eviction.NONE);
-    
-/** Our own connections to the servers that have a limit. */
-private final List<RedisTarget> limited = new ArrayList<>();
+
+    /** Our own connections to the servers that have a limit. */
+    private final List<RedisTarget> limited = new ArrayList<>();
 
     /** By server, then by connection. */
     private final List<List<StatefulRedisConnection<byte[], byte[]>>> opened = new ArrayList<>();
@@ -84,16 +84,16 @@ private final List<RedisTarget> limited = new ArrayList<>();
     public void connect() throws TargetException, InterruptedException {
         for (final RedisServer server : servers) {
             SpaceQuestion.requireRoomFor(connections, server, config);
-// Probe with our own client, whose errors are clearer than Lettuce's.
+            // Probe with our own client, whose errors are clearer than Lettuce's.
             final RedisTarget known = new RedisTarget(config, server, 1, false);
-limited.add(known);
-                known.connect();
-                facts.add(known.facts());
-                promises.add(known.promise());
-                evictions.add(known.eviction());
-                if (known.space().isEmpty()) {
-limited.remove(known);
-known.close();
+            limited.add(known);
+            known.connect();
+            facts.add(known.facts());
+            promises.add(known.promise());
+            evictions.add(known.eviction());
+            if (known.space().isEmpty()) {
+                limited.remove(known);
+                known.close();
             }
             final List<StatefulRedisConnection<byte[], byte[]>> own = new ArrayList<>();
             opened.add(own);
@@ -183,16 +183,16 @@ known.close();
     }
 
     @Override
-public boolean hasLocks() {
-return servers.size() == 1;
-}
+    public boolean hasLocks() {
+        return servers.size() == 1;
+    }
 
-@Override
-public boolean hasRateLimits() {
-return servers.size() == 1;
-}
+    @Override
+    public boolean hasRateLimits() {
+        return servers.size() == 1;
+    }
 
-@Override
+    @Override
     public boolean hasTtls() {
         return true;
     }
@@ -212,6 +212,6 @@ return servers.size() == 1;
     public void close() {
         opened.forEach(own -> own.forEach(StatefulRedisConnection::close));
         limited.forEach(RedisTarget::close);
-LettuceSetup.shutDown(client, resources);
+        LettuceSetup.shutDown(client, resources);
     }
 }

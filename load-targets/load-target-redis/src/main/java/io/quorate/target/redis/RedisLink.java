@@ -54,7 +54,7 @@ final class RedisLink implements RedisListener {
     private volatile @Nullable RedisConnection connection;
     private volatile String cause = "it has not answered the handshake";
     private volatile boolean closed;
-private volatile boolean hasToldLimit;
+    private volatile boolean hasToldLimit;
     private final long firstDeadlineNs;
 
     /** Whether the server has said why it cannot be used. A retry with a shorter handshake would only hide that reason. */
@@ -101,10 +101,10 @@ private volatile boolean hasToldLimit;
     }
 
     boolean hasToldLimit() {
-return hasToldLimit;
-}
+        return hasToldLimit;
+    }
 
-boolean isDiallingFirst() {
+    boolean isDiallingFirst() {
         return !first.isDone();
     }
 
@@ -143,7 +143,7 @@ boolean isDiallingFirst() {
         }
         final String before = process;
         process = info.field("run_id");
-hasToldLimit = info.maxBytes() > 0;
+        hasToldLimit = info.maxBytes() > 0;
         if (role == Role.READABLE_MEMBER) {
             made.send(new Preamble(Preamble.READONLY), 1, System.nanoTime() + limits.dialNs());
         }

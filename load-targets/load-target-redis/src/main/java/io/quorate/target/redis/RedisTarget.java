@@ -1,6 +1,5 @@
 package io.quorate.target.redis;
 
-import io.quorate.target.TargetEvents;
 import io.quorate.redis.RedisInfo;
 import io.quorate.redis.RedisLimits;
 import io.quorate.redis.RedisServer;
@@ -11,6 +10,7 @@ import io.quorate.target.Promise;
 import io.quorate.target.ServerSpace;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
+import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
 import io.quorate.target.redis.RedisLink.Role;
 import java.util.ArrayList;
@@ -104,10 +104,10 @@ final class RedisTarget implements Target {
     private RedisInfo connect(final RedisServer to, final Role role, final List<RedisLink> links)
             throws TargetException, InterruptedException {
         SpaceQuestion.requireRoomFor(connections, to, config);
-final List<RedisLink> opened = new ArrayList<>();
+        final List<RedisLink> opened = new ArrayList<>();
         for (int i = 0; i < connections; i++) {
             // Only the first link reports events: the others would repeat them.
-opened.add(new RedisLink(threads, to, role, limits, i == 0 ? config.events() : TargetEvents.NONE).open());
+            opened.add(new RedisLink(threads, to, role, limits, i == 0 ? config.events() : TargetEvents.NONE).open());
         }
         // From now on closed with the target.
         links.addAll(opened);
@@ -202,16 +202,16 @@ opened.add(new RedisLink(threads, to, role, limits, i == 0 ? config.events() : T
     }
 
     @Override
-public boolean hasLocks() {
-return true;
-}
+    public boolean hasLocks() {
+        return true;
+    }
 
-@Override
-public boolean hasRateLimits() {
-return true;
-}
+    @Override
+    public boolean hasRateLimits() {
+        return true;
+    }
 
-@Override
+    @Override
     public boolean hasTtls() {
         return true;
     }

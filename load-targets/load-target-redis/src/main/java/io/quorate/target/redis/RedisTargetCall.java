@@ -23,11 +23,12 @@ abstract class RedisTargetCall extends RedisCall implements Target.Call {
     private static final byte[] GET_COUNTER = RespWriter.encode(4, "EVAL", CounterScripts.GET, "1");
     private static final byte[] COMPARE_AND_SET = RespWriter.encode(5, "EVAL", CounterScripts.COMPARE_AND_SET, "1");
 
-    private static final byte[] INCREMENT_IN_WINDOW = RespWriter.encode(5, "EVAL", CounterScripts.INCREMENT_IN_WINDOW, "1");
-private static final byte[] LOCK = RespWriter.encode(6, "SET");
-private static final byte[] UNLOCK = RespWriter.encode(5, "EVAL", CounterScripts.UNLOCK, "1");
+    private static final byte[] INCREMENT_IN_WINDOW =
+            RespWriter.encode(5, "EVAL", CounterScripts.INCREMENT_IN_WINDOW, "1");
+    private static final byte[] LOCK = RespWriter.encode(6, "SET");
+    private static final byte[] UNLOCK = RespWriter.encode(5, "EVAL", CounterScripts.UNLOCK, "1");
 
-/** Errors of a server that may take the same command later. */
+    /** Errors of a server that may take the same command later. */
     private static final String[] BUSY = {"OOM", "BUSY", "LOADING", "MISCONF", "NOREPLICAS", "MASTERDOWN"};
 
     /** The longest array that {@link RespReply} holds. A longer multi-get is several commands, sent together. */
@@ -66,7 +67,13 @@ private static final byte[] UNLOCK = RespWriter.encode(5, "EVAL", CounterScripts
     @Override
     public void putExpiring(final byte[] key, final byte[] value, final int valueLength, final long ttlMs) {
         answer = Answer.NOTHING;
-        withNumber(newCommand().encoded(SET_EXPIRING).argument(key, 0, key.length).argument(value, 0, valueLength).text("PX"), ttlMs);
+        withNumber(
+                newCommand()
+                        .encoded(SET_EXPIRING)
+                        .argument(key, 0, key.length)
+                        .argument(value, 0, valueLength)
+                        .text("PX"),
+                ttlMs);
         send(key, Request.PUT, 1);
     }
 
@@ -113,37 +120,37 @@ private static final byte[] UNLOCK = RespWriter.encode(5, "EVAL", CounterScripts
     }
 
     @Override
-public void incrementInWindow(final byte[] key, final long windowMs) {
-answer = Answer.COUNTER;
-withNumber(newCommand().encoded(INCREMENT_IN_WINDOW).argument(key, 0, key.length), windowMs);
-send(key, Request.PUT, 1);
-}
+    public void incrementInWindow(final byte[] key, final long windowMs) {
+        answer = Answer.COUNTER;
+        withNumber(newCommand().encoded(INCREMENT_IN_WINDOW).argument(key, 0, key.length), windowMs);
+        send(key, Request.PUT, 1);
+    }
 
-@Override
-public void lock(final byte[] key, final long owner, final long ttlMs) {
-answer = Answer.LOCK;
-final RespWriter command = withNumber(newCommand().encoded(LOCK).argument(key, 0, key.length), owner);
-withNumber(command.text("NX").text("PX"), ttlMs);
-send(key, Request.PUT, 1);
-}
+    @Override
+    public void lock(final byte[] key, final long owner, final long ttlMs) {
+        answer = Answer.LOCK;
+        final RespWriter command = withNumber(newCommand().encoded(LOCK).argument(key, 0, key.length), owner);
+        withNumber(command.text("NX").text("PX"), ttlMs);
+        send(key, Request.PUT, 1);
+    }
 
-@Override
-public void unlock(final byte[] key, final long owner) {
-answer = Answer.NOTHING;
-withNumber(newCommand().encoded(UNLOCK).argument(key, 0, key.length), owner);
-send(key, Request.DELETE, 1);
-}
+    @Override
+    public void unlock(final byte[] key, final long owner) {
+        answer = Answer.NOTHING;
+        withNumber(newCommand().encoded(UNLOCK).argument(key, 0, key.length), owner);
+        send(key, Request.DELETE, 1);
+    }
 
-/** Adds a number of at least 1, without garbage. */
-private RespWriter withNumber(final RespWriter command, final long number) {
-int first = digits.length;
-for (long rest = Math.max(1, number); rest > 0; rest /= 10) {
-digits[--first] = (byte) ('0' + rest % 10);
-}
-return command.argument(digits, first, digits.length - first);
-}
+    /** Adds a number of at least 1, without garbage. */
+    private RespWriter withNumber(final RespWriter command, final long number) {
+        int first = digits.length;
+        for (long rest = Math.max(1, number); rest > 0; rest /= 10) {
+            digits[--first] = (byte) ('0' + rest % 10);
+        }
+        return command.argument(digits, first, digits.length - first);
+    }
 
-private void send(final byte[] key, final Request request, final int commands) {
+    private void send(final byte[] key, final Request request, final int commands) {
         repliesLeft = commands;
         error = null;
         route(key, request);
@@ -174,9 +181,9 @@ private void send(final byte[] key, final Request request, final int commands) {
             CounterScripts.report(reply.number(0), completion);
             completion.onDone(Outcome.OK, null);
         } else if (answer == Answer.LOCK) {
-completion.onLock(reply.kind(0) != Kind.NULL);
-completion.onDone(Outcome.OK, null);
-} else if (answer != Answer.VALUE) {
+            completion.onLock(reply.kind(0) != Kind.NULL);
+            completion.onDone(Outcome.OK, null);
+        } else if (answer != Answer.VALUE) {
             completion.onDone(Outcome.OK, null);
         } else if (reply.kind(0) == Kind.NULL) {
             completion.onDone(Outcome.ABSENT, null);

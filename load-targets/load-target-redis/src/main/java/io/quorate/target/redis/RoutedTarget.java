@@ -13,7 +13,6 @@ import io.quorate.target.ServerSpace;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -73,9 +72,9 @@ final class RoutedTarget implements Target, NodeReporter {
                     config + " has no replicas that are up: add one, or leave out replica-reads", null);
         }
         for (final Topology.Shard shard : shards) {
-SpaceQuestion.requireRoomFor(connections, shard.primary(), config);
-}
-routes.start(shards);
+            SpaceQuestion.requireRoomFor(connections, shard.primary(), config);
+        }
+        routes.start(shards);
         for (final Topology.Shard shard : shards) {
             final RedisInfo info = routes.member(shard.primary()).awaitFirst();
             learn(shard.primary(), info);
@@ -119,8 +118,13 @@ routes.start(shards);
 
     @Override
     public List<ServerSpace> space() {
-        return routes.shards().stream().flatMap(shard -> SpaceQuestion.ask(routes.member(shard.primary()).link(0), shard.primary().address(),
-(double) shard.slots().cardinality() / SlotHash.SLOT_COUNT).stream()).toList();
+        return routes.shards().stream()
+                .flatMap(shard -> SpaceQuestion.ask(
+                        routes.member(shard.primary()).link(0),
+                        shard.primary().address(),
+                        (double) shard.slots().cardinality() / SlotHash.SLOT_COUNT)
+                        .stream())
+                .toList();
     }
 
     @Override
@@ -134,16 +138,16 @@ routes.start(shards);
     }
 
     @Override
-public boolean hasLocks() {
-return true;
-}
+    public boolean hasLocks() {
+        return true;
+    }
 
-@Override
-public boolean hasRateLimits() {
-return true;
-}
+    @Override
+    public boolean hasRateLimits() {
+        return true;
+    }
 
-@Override
+    @Override
     public boolean hasTtls() {
         return true;
     }

@@ -78,10 +78,10 @@ final class Routes {
     }
 
     List<Topology.Shard> shards() {
-return shards;
-}
+        return shards;
+    }
 
-/** Begins to connect if the server is new. */
+    /** Begins to connect if the server is new. */
     Member member(final RedisServer server) {
         final Member member = members.computeIfAbsent(server.address(), unused -> newMember.apply(server));
         if (isClosed) {

@@ -1,69 +1,81 @@
 package io.quorate.target.redis;
 
-import io.quorate.target.TargetException;
-import io.quorate.redis.RedisThreads;
-import io.quorate.redis.RedisServer;
-import io.quorate.target.TargetEvents;
-import io.quorate.target.TargetConfig;
-import io.quorate.target.ServerSpace;
-import io.quorate.redis.RedisFailure;
-import java.util.concurrent.TimeUnit;
-import io.quorate.redis.RespReply;
-import java.util.List;
-import io.quorate.redis.RedisInfo;
-import java.util.concurrent.CompletableFuture;
-import io.quorate.redis.RespWriter;
 import io.quorate.redis.RedisCall;
+import io.quorate.redis.RedisFailure;
+import io.quorate.redis.RedisInfo;
+import io.quorate.redis.RedisServer;
+import io.quorate.redis.RedisThreads;
+import io.quorate.redis.RespReply;
+import io.quorate.redis.RespWriter;
+import io.quorate.target.ServerSpace;
+import io.quorate.target.TargetConfig;
+import io.quorate.target.TargetEvents;
+import io.quorate.target.TargetException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
 /** Asks a server how full it is now. */
 final class SpaceQuestion extends RedisCall {
-private static final byte[] INFO = RespWriter.encode(1, "INFO");
-private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-private static final int FEW_CONNECTIONS = 64;
-private static final int BYTES_PER_CONNECTION = 64 << 10;
+    private static final byte[] INFO = RespWriter.encode(1, "INFO");
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final int FEW_CONNECTIONS = 64;
+    private static final int BYTES_PER_CONNECTION = 64 << 10;
 
-private final CompletableFuture<String> answer = new CompletableFuture<>();
+    private final CompletableFuture<String> answer = new CompletableFuture<>();
 
-private SpaceQuestion() {
-newCommand().encoded(INFO);
-}
+    private SpaceQuestion() {
+        newCommand().encoded(INFO);
+    }
 
-/** Connections count against {@code maxmemory} too, before any load could be stopped. */
-static void requireRoomFor(final int connections, final RedisServer server, final TargetConfig config) throws TargetException, InterruptedException {
-if (connections <= FEW_CONNECTIONS) {
-return;
-}
-try (RedisThreads threads = new RedisThreads("redis-space", 1)) {
-final RedisLink link = new RedisLink(threads, server, RedisLink.Role.MEMBER, RedisTarget.limits(config), TargetEvents.NONE).open();
-try {
-final RedisInfo told = link.awaitFirst();
-final long most = told.freeBytes().orElse(Long.MAX_VALUE) / BYTES_PER_CONNECTION;
-if (told.keyCount() > 0 && connections > most) {
-throw new TargetException("connections=" + connections + " could fill " + server.address() + ", which holds keys: use at most " + Math.max(FEW_CONNECTIONS, most) + ", or raise its maxmemory", null);
-}
-} finally {
-link.close();
-}
-}
-}
+    /** Connections count against {@code maxmemory} too, before any load could be stopped. */
+    static void requireRoomFor(final int connections, final RedisServer server, final TargetConfig config)
+            throws TargetException, InterruptedException {
+        if (connections <= FEW_CONNECTIONS) {
+            return;
+        }
+        try (RedisThreads threads = new RedisThreads("redis-space", 1)) {
+            final RedisLink link = new RedisLink(
+                            threads, server, RedisLink.Role.MEMBER, RedisTarget.limits(config), TargetEvents.NONE)
+                    .open();
+            try {
+                final RedisInfo told = link.awaitFirst();
+                final long most = told.freeBytes().orElse(Long.MAX_VALUE) / BYTES_PER_CONNECTION;
+                if (told.keyCount() > 0 && connections > most) {
+                    throw new TargetException(
+                            "connections=" + connections + " could fill " + server.address()
+                                    + ", which holds keys: use at most " + Math.max(FEW_CONNECTIONS, most)
+                                    + ", or raise its maxmemory",
+                            null);
+                }
+            } finally {
+                link.close();
+            }
+        }
+    }
 
-/** Blocks. Returns nothing if the server does not answer, or has no limit. */
-static List<ServerSpace> ask(final RedisLink link, final String address, final double share) {
-final SpaceQuestion question = new SpaceQuestion();
-// A proxy may hang up on a question that it does not know.
-if (!link.hasToldLimit() || !link.send(question, 1, System.nanoTime() + TIMEOUT_NS)) {
-return List.of();
-}
-final RedisInfo told = RedisInfo.parse(question.answer.completeOnTimeout("", TIMEOUT_NS, TimeUnit.NANOSECONDS).join());
-return told.freeBytes().stream().mapToObj(free -> new ServerSpace(address, free, told.keyCount(), share)).toList();
-}
+    /** Blocks. Returns nothing if the server does not answer, or has no limit. */
+    static List<ServerSpace> ask(final RedisLink link, final String address, final double share) {
+        final SpaceQuestion question = new SpaceQuestion();
+        // A proxy may hang up on a question that it does not know.
+        if (!link.hasToldLimit() || !link.send(question, 1, System.nanoTime() + TIMEOUT_NS)) {
+            return List.of();
+        }
+        final RedisInfo told = RedisInfo.parse(question.answer
+                .completeOnTimeout("", TIMEOUT_NS, TimeUnit.NANOSECONDS)
+                .join());
+        return told.freeBytes().stream()
+                .mapToObj(free -> new ServerSpace(address, free, told.keyCount(), share))
+                .toList();
+    }
 
-@Override
-protected void onReply(final RespReply reply) {
-answer.complete(reply.isError() ? "" : reply.text(0));
-}
+    @Override
+    protected void onReply(final RespReply reply) {
+        answer.complete(reply.isError() ? "" : reply.text(0));
+    }
 
-@Override
-protected void onFailure(final RedisFailure failure, final boolean sent, final String detail) {
-answer.complete("");
-}
+    @Override
+    protected void onFailure(final RedisFailure failure, final boolean sent, final String detail) {
+        answer.complete("");
+    }
 }

@@ -371,7 +371,8 @@ class RedisTargetTest {
         assertInvalid("db=-1 must be 0", config("redis", "a:1", "", Map.of("db", "-1"), null));
         assertInvalid("/x must be the number", config("redis", "a:1", "x", Map.of(), null));
         assertInvalid("given twice", config("redis", "a:1", "1", Map.of("db", "1"), null));
-        assertInvalid("connections=1001 must be 1 to 1000", config("redis", "a:1", "", Map.of("connections", "1001"), null));
+        assertInvalid(
+                "connections=1001 must be 1 to 1000", config("redis", "a:1", "", Map.of("connections", "1001"), null));
         assertInvalid("must be true or false", config("redis", "a:1", "", Map.of("replica-reads", "yes"), null));
         assertInvalid("must be host:port", config("redis", "a:x", "", Map.of(), null));
     }

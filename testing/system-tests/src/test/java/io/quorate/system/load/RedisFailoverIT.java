@@ -127,16 +127,19 @@ class RedisFailoverIT {
     }
 
     @Test
-void shouldFindTwoHoldersWhenAPrimaryDiesAheadOfItsReplica() throws Exception {
-try (RedisCluster cluster = RedisCluster.start(temp, 3, 3, "--cluster-node-timeout", "1000", "--cluster-replica-validity-factor", "0")) {
-final Cli.Result result = load(cluster, List.of("--mix=lock=1", "--keys=1k", "--rate=1k", "--warmup=0s", "--duration=13s"),
-"--at=1s:" + fault(cluster.node(0)).replace("sleep 1", "sleep 4"));
-assertEquals(ExitCode.VIOLATION, result.exitCode(), result::toString);
-assertTrue(Json.number(runJson(), "locks/kinds/two-holders") > 0, result::toString);
-}
-}
+    void shouldFindTwoHoldersWhenAPrimaryDiesAheadOfItsReplica() throws Exception {
+        try (RedisCluster cluster = RedisCluster.start(
+                temp, 3, 3, "--cluster-node-timeout", "1000", "--cluster-replica-validity-factor", "0")) {
+            final Cli.Result result = load(
+                    cluster,
+                    List.of("--mix=lock=1", "--keys=1k", "--rate=1k", "--warmup=0s", "--duration=13s"),
+                    "--at=1s:" + fault(cluster.node(0)).replace("sleep 1", "sleep 4"));
+            assertEquals(ExitCode.VIOLATION, result.exitCode(), result::toString);
+            assertTrue(Json.number(runJson(), "locks/kinds/two-holders") > 0, result::toString);
+        }
+    }
 
-/** The keys that the run names are gone, and it names all that the old primary had and the new one lacks. */
+    /** The keys that the run names are gone, and it names all that the old primary had and the new one lacks. */
     private void assertSameKeys(final ServerProcess heir, final long lost) throws IOException {
         final Set<String> reported = new TreeSet<>();
         for (final String line : Files.readAllLines(temp.resolve("run/violations.jsonl"))) {

@@ -1,9 +1,5 @@
 package io.quorate.system.load;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import io.quorate.testkit.server.EtcdServers;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.quorate.testkit.server.ServerGroup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -12,13 +8,17 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.contract.target.ServerProcess;
+import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.RedisServers;
+import io.quorate.testkit.server.ServerGroup;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Loads on real servers that have little space, and other users. */
 @Tag("slow")
@@ -65,7 +65,7 @@ class SharedServerIT {
             assertOnlyWhatFitsIsWritten(target);
 
             assertTrue(load(SHORT, target + "?connections=1000").err().contains("could fill"));
-final Cli.Result filled = load(SHORT + LARGE + " --allow-overflow", target);
+            final Cli.Result filled = load(SHORT + LARGE + " --allow-overflow", target);
             assertEquals(ExitCode.CANNOT_CONNECT, filled.exitCode(), filled::toString);
             assertTrue(RedisServers.call(redis, "INFO keyspace").contains("db3:"));
             clean();
@@ -115,36 +115,50 @@ final Cli.Result filled = load(SHORT + LARGE + " --allow-overflow", target);
                     "session\n",
                     Cli.run("keys", "--timeout=20s", "--target=" + target).out());
 
-// Each lock leaves records for some minutes, which no estimate counts.
-final Cli.Result stopped = load("run --workload=locks --keys=200k --key-size=200 --closed=32 --warmup=0s --duration=200s --timeout=20s", target);
-assertTrue(stopped.out().contains("result: stopped before a server was full"), stopped::toString);
+            // Each lock leaves records for some minutes, which no estimate counts.
+            final Cli.Result stopped = load(
+                    "run --workload=locks --keys=200k --key-size=200 --closed=32 --warmup=0s --duration=200s --timeout=20s",
+                    target);
+            assertTrue(stopped.out().contains("result: stopped before a server was full"), stopped::toString);
         }
     }
 
-/** The estimate is too low for these values, and knows nothing of a search's later loads. */
-@ParameterizedTest
-@CsvSource({"load --keys=11500, 2", SHORT + " --keys=11500, 2",
-"search --keys=1 --mix=insert=1 --from=3k --probe=1s --settle=1s --warmup=0s --slo=errors<1%, 1"})
-void shouldStopInTimeWhenALoadNeedsMoreThanEstimated(final String line, final int exitCode) throws Exception {
-assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
-try (ServerProcess redis = RedisServers.start(temp, "--maxmemory", "15500kb", "--maxmemory-policy", "volatile-lru")) {
-RedisServers.call(redis, "SET session mine EX 1000");
-final Cli.Result stopped = load(line + " --value-size=1024", "redis://" + redis.addresses().get(0));
-assertEquals(exitCode, stopped.exitCode(), stopped::toString);
-assertTrue(stopped.toString().contains("the load was stopped"), stopped::toString);
-clean();
-assertEquals("1", RedisServers.call(redis, "DBSIZE"));
-}
-}
+    /** The estimate is too low for these values, and knows nothing of a search's later loads. */
+    @ParameterizedTest
+    @CsvSource({
+        "load --keys=11500, 2",
+        SHORT + " --keys=11500, 2",
+        "search --keys=1 --mix=insert=1 --from=3k --probe=1s --settle=1s --warmup=0s --slo=errors<1%, 1"
+    })
+    void shouldStopInTimeWhenALoadNeedsMoreThanEstimated(final String line, final int exitCode) throws Exception {
+        assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
+        try (ServerProcess redis =
+                RedisServers.start(temp, "--maxmemory", "15500kb", "--maxmemory-policy", "volatile-lru")) {
+            RedisServers.call(redis, "SET session mine EX 1000");
+            final Cli.Result stopped = load(
+                    line + " --value-size=1024", "redis://" + redis.addresses().get(0));
+            assertEquals(exitCode, stopped.exitCode(), stopped::toString);
+            assertTrue(stopped.toString().contains("the load was stopped"), stopped::toString);
+            clean();
+            assertEquals("1", RedisServers.call(redis, "DBSIZE"));
+        }
+    }
 
-@Test
-void shouldLeaveEtcdWritableWhenOverwritesFillItsHistory() throws Exception {
-assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
-try (ServerGroup etcd = EtcdServers.start(1, temp, "http", "--quota-backend-bytes=8000000");
-PluginRun run = PluginRun.start(temp, "etcd://" + etcd.addresses().get(0), "--keys=10", "--value-size=20000", "--duration=60s", "--timeout=20s")) {
-final Cli.Result stopped = run.end();
-assertTrue(stopped.out().contains("stopped before a server was full"), stopped::toString);
-assertTrue(EtcdServers.call(etcd.addresses().get(0), "kv/put", "{\"key\":\"YQ==\"}", "").contains("revision"));
-}
-}
+    @Test
+    void shouldLeaveEtcdWritableWhenOverwritesFillItsHistory() throws Exception {
+        assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
+        try (ServerGroup etcd = EtcdServers.start(1, temp, "http", "--quota-backend-bytes=8000000");
+                PluginRun run = PluginRun.start(
+                        temp,
+                        "etcd://" + etcd.addresses().get(0),
+                        "--keys=10",
+                        "--value-size=20000",
+                        "--duration=60s",
+                        "--timeout=20s")) {
+            final Cli.Result stopped = run.end();
+            assertTrue(stopped.out().contains("stopped before a server was full"), stopped::toString);
+            assertTrue(EtcdServers.call(etcd.addresses().get(0), "kv/put", "{\"key\":\"YQ==\"}", "")
+                    .contains("revision"));
+        }
+    }
 }

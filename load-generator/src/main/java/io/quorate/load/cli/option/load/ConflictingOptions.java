@@ -27,7 +27,7 @@ final class ConflictingOptions {
         replaced.put("steps", List.of("rate", "closed", "speed"));
         replaced.put("rate", List.of("steps", "closed", "speed"));
         replaced.put("rates", List.of("closed"));
-replaced.put("no-preload", List.of("loaded"));
+        replaced.put("no-preload", List.of("loaded"));
         replaced.put("workload", List.of("mix", "key-dist"));
         REPLACED = replaced;
     }
@@ -37,7 +37,12 @@ replaced.put("no-preload", List.of("loaded"));
     /** Refuses an option that another one makes ineffective; if it has only its default, removes it from the options in effect. */
     static void settle(final CommandSpec command, final Map<String, Object> resolved) {
         // A sweep of rates ignores the closed loop of a file.
-settle(command, VOID.keySet().stream().filter(name -> !name.equals("closed") || resolved.containsKey(name)).toList(), resolved);
+        settle(
+                command,
+                VOID.keySet().stream()
+                        .filter(name -> !name.equals("closed") || resolved.containsKey(name))
+                        .toList(),
+                resolved);
     }
 
     /** Refuses what these options make ineffective, ahead of work that takes long. */

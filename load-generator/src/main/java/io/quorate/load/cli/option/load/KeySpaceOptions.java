@@ -1,6 +1,5 @@
 package io.quorate.load.cli.option.load;
 
-import java.time.Duration;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.config.ConfigDefaults;
@@ -13,6 +12,7 @@ import io.quorate.load.workload.ValueStamp;
 import io.quorate.load.workload.Workload;
 import io.quorate.validation.KeyValuePolicy;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,9 +101,8 @@ public final class KeySpaceOptions {
 
     @Option(
             names = "--allow-overflow",
-            description =
-                    "Let a load fill a server that holds other keys. These may then be evicted, or their"
-                            + " writes refused. Only the command line can allow this.")
+            description = "Let a load fill a server that holds other keys. These may then be evicted, or their"
+                    + " writes refused. Only the command line can allow this.")
     private boolean overflow;
 
     /** {@return whether the load may fill a server that holds other keys} */
@@ -161,11 +160,11 @@ public final class KeySpaceOptions {
         return decided;
     }
 
-Duration presetTtl() {
-return Preset.ttlOf(preset());
-}
+    Duration presetTtl() {
+        return Preset.ttlOf(preset());
+    }
 
-/** Null also for a file, which has become the defaults of the options. */
+    /** Null also for a file, which has become the defaults of the options. */
     private @Nullable String preset() {
         return fileRemarks() == null ? preset : null;
     }

@@ -1,6 +1,5 @@
 package io.quorate.load.cli.option.load;
 
-import java.util.Objects;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.workload.KeyChoice;
@@ -86,7 +85,7 @@ public final class WorkloadOptions {
 
     private long ttlMs() {
         if (ttl == null) {
-return keySpace.presetTtl().toMillis();
+            return keySpace.presetTtl().toMillis();
         }
         if (ttl.compareTo(LONGEST_TTL) > 0 || ttl.toMillis() < 1) {
             throw new UsageError(
@@ -100,8 +99,8 @@ return keySpace.presetTtl().toMillis();
         final Map<String, @Nullable Object> decided = keySpace.decided();
         decided.put("mix", planned.mix().toString());
         decided.put("key-dist", planned.keyChoice().toString());
-        
-return decided;
+
+        return decided;
     }
 
     /**

@@ -50,25 +50,25 @@ final class CounterCaller implements Target.Completion {
     }
 
     CounterCaller incrementInWindow(final long windowMs) {
-return begin(own -> call.incrementInWindow(own, windowMs));
-}
+        return begin(own -> call.incrementInWindow(own, windowMs));
+    }
 
-CounterCaller lock(final long owner, final long ttlMs) {
-return begin(own -> call.lock(own, owner, ttlMs));
-}
+    CounterCaller lock(final long owner, final long ttlMs) {
+        return begin(own -> call.lock(own, owner, ttlMs));
+    }
 
-void unlock(final long owner) throws InterruptedException {
-// It reports nothing.
-count = new Count(0, false);
-begin(own -> call.unlock(own, owner)).await();
-}
+    void unlock(final long owner) throws InterruptedException {
+        // It reports nothing.
+        count = new Count(0, false);
+        begin(own -> call.unlock(own, owner)).await();
+    }
 
-@Override
-public void onLock(final boolean acquired) {
-count = new Count(0, acquired);
-}
+    @Override
+    public void onLock(final boolean acquired) {
+        count = new Count(0, acquired);
+    }
 
-private CounterCaller begin(final Consumer<byte[]> operation) {
+    private CounterCaller begin(final Consumer<byte[]> operation) {
         final byte[] own = key.clone();
         operation.accept(own);
         Arrays.fill(own, (byte) 'x');

@@ -337,39 +337,39 @@ public abstract class TargetContract {
     }
 
     @Test
-void shouldFreeALockOnlyWhenItsOwnerUnlocksOrItExpires() throws Exception {
-final Target target = connect(TIMEOUT);
-assumeTrue(target.hasLocks(), "this target has no locks");
-final CounterCaller caller = new CounterCaller(target, newKey(), TIMEOUT);
-final long hourMs = Duration.ofHours(1).toMillis();
+    void shouldFreeALockOnlyWhenItsOwnerUnlocksOrItExpires() throws Exception {
+        final Target target = connect(TIMEOUT);
+        assumeTrue(target.hasLocks(), "this target has no locks");
+        final CounterCaller caller = new CounterCaller(target, newKey(), TIMEOUT);
+        final long hourMs = Duration.ofHours(1).toMillis();
 
-assertTrue(caller.lock(1, hourMs).await().changed());
-caller.unlock(2);
-assertFalse(caller.lock(2, hourMs).await().changed());
-caller.unlock(1);
-assertTrue(caller.lock(3, 1).await().changed());
-final long endNs = System.nanoTime() + TIMEOUT.toNanos();
-for (long owner = 4; !caller.lock(owner, 1).await().changed(); owner++) {
-assertTrue(System.nanoTime() - endNs < 0, "the lock has not expired");
-}
-}
+        assertTrue(caller.lock(1, hourMs).await().changed());
+        caller.unlock(2);
+        assertFalse(caller.lock(2, hourMs).await().changed());
+        caller.unlock(1);
+        assertTrue(caller.lock(3, 1).await().changed());
+        final long endNs = System.nanoTime() + TIMEOUT.toNanos();
+        for (long owner = 4; !caller.lock(owner, 1).await().changed(); owner++) {
+            assertTrue(System.nanoTime() - endNs < 0, "the lock has not expired");
+        }
+    }
 
-@Test
-void shouldCountAnewWhenTheFirstRequestsWindowHasEnded() throws Exception {
-final Target target = connect(TIMEOUT);
-assumeTrue(target.hasRateLimits(), "this target has no rate limits");
-final CounterCaller caller = new CounterCaller(target, newKey(), TIMEOUT);
-final long hourMs = Duration.ofHours(1).toMillis();
+    @Test
+    void shouldCountAnewWhenTheFirstRequestsWindowHasEnded() throws Exception {
+        final Target target = connect(TIMEOUT);
+        assumeTrue(target.hasRateLimits(), "this target has no rate limits");
+        final CounterCaller caller = new CounterCaller(target, newKey(), TIMEOUT);
+        final long hourMs = Duration.ofHours(1).toMillis();
 
-assertEquals(1, caller.incrementInWindow(100).await().number());
-final long endNs = System.nanoTime() + TIMEOUT.toNanos();
-while (caller.incrementInWindow(hourMs).await().number() > 1) {
-assertTrue(System.nanoTime() - endNs < 0, "later requests have extended the window");
-}
-assertEquals(new Count(2, true), caller.incrementInWindow(hourMs).await());
-}
+        assertEquals(1, caller.incrementInWindow(100).await().number());
+        final long endNs = System.nanoTime() + TIMEOUT.toNanos();
+        while (caller.incrementInWindow(hourMs).await().number() > 1) {
+            assertTrue(System.nanoTime() - endNs < 0, "later requests have extended the window");
+        }
+        assertEquals(new Count(2, true), caller.incrementInWindow(hourMs).await());
+    }
 
-@Test
+    @Test
     void shouldLetOneWinWhenCompareAndSetsRace() throws Exception {
         final List<CounterCaller> rivals = rivalsForANewCounter();
         for (long expected = 0; expected < 2; expected++) {
