@@ -7,7 +7,7 @@
 
   <groupId>io.quorate</groupId>
   <artifactId>quorate-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
 
   <name>Quorate</name>
@@ -27,7 +27,7 @@
     </developer>
   </developers>
   <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
-    <connection>scm:git:${quorate.home}.git</connection>
+    <connection>${quorate.scm}</connection>
     <url>${quorate.home}</url>
   </scm>
 
@@ -75,8 +75,11 @@
   </modules>
 
   <properties>
-    <!-- Where the project lives. Whoever publishes a release fills it in: see docs/releasing.md. -->
-    <quorate.home>https://quorate.invalid</quorate.home>
+    <!-- Existing builds depend on this default. A release sets its own: see docs/releasing.md. -->
+    <revision>0.1.0-SNAPSHOT</revision>
+    <!-- Where the project lives. packaging/dist/release sets both. -->
+    <quorate.home/>
+    <quorate.scm/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Every timestamp inside an artifact is this one, so that equal sources give equal bytes. -->
@@ -775,6 +778,26 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Maven would install the POMs with the variable in place of the version. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <id>flatten</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -987,6 +1010,17 @@
       </properties>
       <build>
         <plugins>
+          <!-- A published POM stands alone, without a parent or a variable. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <configuration>
+              <flattenMode>ossrh</flattenMode>
+              <pomElements>
+                <profiles>remove</profiles>
+              </pomElements>
+            </configuration>
+          </plugin>
           <!-- As in the full build, which -Dquick leaves out. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

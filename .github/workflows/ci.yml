@@ -4,6 +4,7 @@ name: CI
 on:
   push:
     branches: [main]
+    tags: ["v[0-9]*"]
   pull_request:
   schedule:
     - cron: "17 1 * * *"
@@ -26,12 +27,21 @@ jobs:
       name: gate
       command: .ci/run
 
+  release:
+    if: github.event_name == 'push' && github.ref_type == 'tag'
+    needs: gate
+    uses: ./.github/workflows/script.yml
+    with:
+      name: release
+      command: packaging/dist/release --home "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "${GITHUB_REF_NAME#v}" target/published/repository
+      keep: target/published
+
   full:
     if: github.event.schedule == '17 1 * * *' || inputs.extent == 'full'
     strategy:
       fail-fast: false
       matrix:
-        stage: [quick, timed, loops, allocation, tests, upgrades, races, compatibility, spring, packaging, lint]
+        stage: [quick, timed, loops, allocation, tests, upgrades, races, compatibility, spring, packaging, publishing, lint]
     uses: ./.github/workflows/script.yml
     with:
       name: ${{ matrix.stage }}

@@ -7,6 +7,7 @@ on:
       name: {type: string, required: true}
       command: {type: string, required: true}
       packages: {type: string, default: ""}
+      keep: {type: string, default: ""}
       java: {type: string, default: "17"}
       minutes: {type: number, default: 90}
 
@@ -40,6 +41,12 @@ jobs:
         with:
           init-shell: none
       - run: ${{ inputs.command }}
+      - if: inputs.keep != ''
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ inputs.name }}
+          path: ${{ inputs.keep }}
+          if-no-files-found: error
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

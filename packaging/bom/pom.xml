@@ -10,7 +10,7 @@
   -->
   <groupId>io.quorate</groupId>
   <artifactId>quorate-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
 
   <name>Quorate bill of materials</name>
@@ -30,12 +30,15 @@
     </developer>
   </developers>
   <scm>
-    <connection>scm:git:${quorate.home}.git</connection>
+    <connection>${quorate.scm}</connection>
     <url>${quorate.home}</url>
   </scm>
 
   <properties>
-    <quorate.home>https://quorate.invalid</quorate.home>
+    <!-- Existing builds depend on this default. A release sets its own: see docs/releasing.md. -->
+    <revision>0.1.0-SNAPSHOT</revision>
+    <quorate.home/>
+    <quorate.scm/>
   </properties>
 
   <dependencyManagement>
@@ -203,5 +206,30 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <!-- Writes the version in place of every variable. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>ossrh</flattenMode>
+          <pomElements>
+            <dependencyManagement>expand</dependencyManagement>
+          </pomElements>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <id>flatten</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>
