@@ -19,6 +19,9 @@ public record Rounds(int count, Duration length, Duration maxWarmUp) {
     /** The least that a published figure needs. */
     public static final Rounds PUBLISHED = new Rounds(5, Duration.ofSeconds(3), Duration.ofMinutes(5));
 
+    /** Enough for a {@link Standing} to bear one round that noise has turned. */
+    public static final Rounds HEADLINE = new Rounds(9, PUBLISHED.length, PUBLISHED.maxWarmUp);
+
     /** Only enough to see that a comparison works. */
     public static final Rounds SMOKE = new Rounds(1, Duration.ofMillis(100), Duration.ofMillis(1));
 

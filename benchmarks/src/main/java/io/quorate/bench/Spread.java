@@ -10,8 +10,6 @@ import java.util.Locale;
  */
 public record Spread(double median, double min, double max) {
 
-    private static final int PERCENT = 100;
-
     /**
      * Sums up.
      *
@@ -44,11 +42,6 @@ public record Spread(double median, double min, double max) {
             ratios[i] = values[i] / references[i];
         }
         return of(ratios);
-    }
-
-    /** {@return whether a range of ratios shows no difference, judged as it is printed: with two digits behind the point} */
-    public boolean includesOne() {
-        return Math.round(min * PERCENT) <= PERCENT && Math.round(max * PERCENT) >= PERCENT;
     }
 
     @Override

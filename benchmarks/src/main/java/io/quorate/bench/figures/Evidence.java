@@ -16,7 +16,7 @@ final class Evidence {
     static void check(final Part part, final Row results) throws IOException {
         for (final String section : SECTIONS) {
             for (final Row row : results.rows(section)) {
-                final String flaw = flaw(row, results.row("about").number("seconds"));
+                final String flaw = flaw(row, results.row("about").number("seconds"), part.publishedRounds());
                 if (!flaw.isEmpty()) {
                     throw new IOException("no table is written of " + part + ", because " + row.text("side") + " "
                             + flaw + ": run benchmarks/figures " + part + " on an idle machine");
@@ -25,9 +25,9 @@ final class Evidence {
         }
     }
 
-    private static String flaw(final Row row, final double seconds) {
+    private static String flaw(final Row row, final double seconds, final Rounds needed) {
         final List<Row> samples = row.rows("samples");
-        final Rounds needed = Rounds.PUBLISHED;
+
         if (row.has("failed")
                 || samples.stream().anyMatch(sample -> sample.has("failed") && sample.number("failed") > 0)) {
             return "had failures";

@@ -124,13 +124,14 @@ public final class Figures implements Callable<Integer> {
         final Path jar = program == null ? root.resolve("target/launcher/quorate.jar") : program;
         final List<String> summary = new ArrayList<>();
         boolean succeeded = true;
-        try (Measurements measurements = new Measurements(root, jar, isSmoke ? Rounds.SMOKE : Rounds.PUBLISHED)) {
+        try (Measurements measurements = new Measurements(root, jar)) {
             for (final Part part : EnumSet.copyOf(parts.isEmpty() ? Pages.parts() : parts)) {
                 System.out.printf("%n== %s%n", part);
                 final long startNs = System.nanoTime();
                 String problem = "";
                 try {
-                    final Results measured = measurements.measure(part);
+                    final Results measured =
+                            measurements.measure(part, isSmoke ? Rounds.SMOKE : part.publishedRounds());
                     measured.about("commit", commit);
                     if (!isSmoke && Pages.parts().contains(part)) {
                         Evidence.check(part, measured.toRow());

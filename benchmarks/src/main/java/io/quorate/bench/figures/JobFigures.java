@@ -8,9 +8,10 @@ import io.quorate.bench.jobs.JobComparison;
 import io.quorate.bench.jobs.MemoryPerKey;
 import io.quorate.bench.plot.RatioChart;
 import io.quorate.bench.results.Row;
+import io.quorate.ring.Standing;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The chart and the tables of what applications do. Each load is compared with the Redis client that does it faster. */
 final class JobFigures {
@@ -23,14 +24,15 @@ final class JobFigures {
     static String chart(final Row results) {
         final RatioChart chart = new RatioChart(
                 "Throughput of Quorate, relative to Redis Cluster with its faster Java client",
-                "Left of 1 ×, Quorate is slower. A bar is the median of five rounds, and its line their range."
-                        + " Grey: the range includes 1 ×.");
+                "Left of 1 ×, Quorate is slower. A bar is the median of the rounds, and its line their range."
+                        + " Grey: undecided.");
         for (final Load load : loads(results)) {
             final Job job = jobOf(load);
             chart.add(
                     load.inFlight() == 1 ? "1 thread" : JobComparison.MANY_THREADS + " threads",
                     job == Job.CALLBACK_GET ? load.inFlight() + " gets by callbacks" : job.title(),
-                    ratio(load));
+                    ratio(load),
+                    standing(load));
         }
         return chart.draw();
     }
@@ -41,9 +43,26 @@ final class JobFigures {
                 List.of(
                         new Column<>("job", load -> jobOf(load).title()),
                         new Column<>("in flight", load -> Integer.toString(load.inFlight())),
-                        new Column<>("Quorate, per second", load -> Markdown.rounded(load.rate(QUORATE))),
+                        new Column<>("Quorate, per second", load -> Markdown.range(load.spread(QUORATE), "")),
                         new Column<>("Quorate / Redis Cluster", load -> Markdown.ratio(ratio(load))),
-                        new Column<>("its faster client", JobFigures::fasterRedisClient)));
+                        new Column<>("rounds won:lost", load -> standing(load).toString()),
+                        new Column<>("Redis client", JobFigures::fasterRedisClient)));
+    }
+
+    static String replicatedWrites(final Row results) {
+        final String waiting = Client.JEDIS_WAITING.title();
+        return Markdown.table(
+                loads(results).stream()
+                        .filter(load -> load.sides().containsKey(waiting))
+                        .toList(),
+                List.of(
+                        new Column<>("job", load -> jobOf(load).title()),
+                        new Column<>("in flight", load -> Integer.toString(load.inFlight())),
+                        new Column<>(
+                                "Quorate / Redis Cluster with `WAIT 1`",
+                                load -> Markdown.ratio(load.ratio(QUORATE, waiting))),
+                        new Column<>("rounds won:lost", load -> load.standing(QUORATE, waiting)
+                                .toString())));
     }
 
     static String roundTrips(final Row results) {
@@ -66,8 +85,10 @@ final class JobFigures {
     }
 
     private static String trips(final Load load, final String side) {
-        final double ms = MS_PER_SECOND / load.rate(side);
-        return String.format(Locale.ROOT, "%.0f (%.0f ms)", ms / JobComparison.ROUND_TRIP.toMillis(), ms);
+        final Spread rate = load.spread(side);
+        final Spread ms =
+                new Spread(MS_PER_SECOND / rate.median(), MS_PER_SECOND / rate.max(), MS_PER_SECOND / rate.min());
+        return Markdown.whole(ms.median() / JobComparison.ROUND_TRIP.toMillis()) + " in " + Markdown.range(ms, " ms");
     }
 
     private static List<Load> loads(final Row results) {
@@ -84,9 +105,14 @@ final class JobFigures {
         return load.ratio(QUORATE, fasterRedisClient(load));
     }
 
+    private static Standing standing(final Load load) {
+        return load.standing(QUORATE, fasterRedisClient(load));
+    }
+
     private static String fasterRedisClient(final Load load) {
-        return load.sides().keySet().stream()
-                .filter(side -> !side.equals(QUORATE))
+        return Stream.of(Client.JEDIS, Client.LETTUCE)
+                .map(Client::title)
+                .filter(load.sides()::containsKey)
                 .max(Comparator.comparingDouble(load::rate))
                 .orElseThrow();
     }

@@ -2,6 +2,7 @@ package io.quorate.bench.figures;
 
 import io.quorate.bench.Spread;
 import io.quorate.bench.results.Row;
+import io.quorate.ring.Standing;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +36,15 @@ record Load(String op, int inFlight, Map<String, Row> sides) {
 
     /** The median of a side's throughput. */
     double rate(final String side) {
-        return Spread.of(rates(side)).median();
+        return spread(side).median();
+    }
+
+    Spread spread(final String side) {
+        return Spread.of(rates(side));
+    }
+
+    Standing standing(final String side, final String reference) {
+        return Standing.of(rates(side), rates(reference));
     }
 
     /** A side's throughput relative to another's within each round. */

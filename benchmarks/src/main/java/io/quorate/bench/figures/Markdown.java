@@ -70,6 +70,6 @@ final class Markdown {
     }
 
     static String ratio(final Spread ratio) {
-        return ratio.includesOne() ? "no difference" : range(ratio, " ×");
+        return range(ratio, " ×");
     }
 }

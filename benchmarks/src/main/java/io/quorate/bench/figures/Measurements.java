@@ -6,6 +6,7 @@ import io.quorate.bench.atomic.AtomicComparison;
 import io.quorate.bench.jobs.JobComparison;
 import io.quorate.bench.jobs.MemoryPerKey;
 import io.quorate.bench.peers.NewProcesses;
+import io.quorate.bench.peers.PauseComparison;
 import io.quorate.bench.peers.PeerComparison;
 import io.quorate.bench.peers.Program;
 import io.quorate.bench.results.Results;
@@ -23,22 +24,21 @@ final class Measurements implements AutoCloseable {
 
     private final Path root;
     private final Path jar;
-    private final Rounds rounds;
     private final Comparisons comparisons = new Comparisons();
     private @Nullable TemporaryFolder folder;
     private @Nullable Program program;
 
-    Measurements(final Path root, final Path jar, final Rounds rounds) {
+    Measurements(final Path root, final Path jar) {
         this.root = root;
         this.jar = jar;
-        this.rounds = rounds;
     }
 
-    Results measure(final Part part) throws IOException, InterruptedException {
+    Results measure(final Part part, final Rounds rounds) throws IOException, InterruptedException {
         return switch (part) {
             case HEADLINE -> new JobComparison(program(), rounds).throughput();
             case TRIPS -> new JobComparison(program(), rounds).roundTrips();
             case MEMORY -> new MemoryPerKey(program(), rounds.equals(Rounds.SMOKE) ? 10_000 : 1_000_000).measure();
+            case PAUSES -> new PauseComparison(program(), rounds).measure();
             case CLUSTERS -> new PeerComparison(program(), rounds).clusters();
             case DELAY -> new PeerComparison(program(), rounds).delayed();
             case PEERS -> new PeerComparison(program(), rounds).withAll(root.resolve(CASSANDRA));

@@ -24,6 +24,8 @@ final class Pages {
             new Block(README, Part.HEADLINE, results -> "![" + CHART_TEXT + "](" + CHART + ")"),
             new Block(README, "kills", Part.CLUSTERS, Tables::kills),
             new Block(PERFORMANCE, Part.HEADLINE, JobFigures::throughput),
+            new Block(PERFORMANCE, "wait", Part.HEADLINE, JobFigures::replicatedWrites),
+            new Block(PERFORMANCE, Part.PAUSES, Tables::pauses),
             new Block(PERFORMANCE, Part.TRIPS, JobFigures::roundTrips),
             new Block(PERFORMANCE, Part.MEMORY, JobFigures::memory),
             new Block(PERFORMANCE, "kills", Part.CLUSTERS, Tables::kills),

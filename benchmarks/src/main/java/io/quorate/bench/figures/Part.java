@@ -13,6 +13,7 @@ enum Part {
     HEADLINE(""),
     TRIPS(""),
     MEMORY(""),
+    PAUSES(""),
     CLUSTERS(""),
     DELAY(""),
     YCSB(""),
@@ -46,6 +47,11 @@ enum Part {
                         + rounds.maxWarmUp().toMillis() / 1e3 + " --rounds " + rounds.count() + " --seconds "
                         + rounds.seconds())
                 .split(" ", -1));
+    }
+
+    /** What the docs need. It is fixed here, so that nobody measures until a result pleases. */
+    Rounds publishedRounds() {
+        return this == HEADLINE ? Rounds.HEADLINE : Rounds.PUBLISHED;
     }
 
     Path file(final Path results) {

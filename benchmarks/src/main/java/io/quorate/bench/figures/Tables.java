@@ -80,6 +80,26 @@ final class Tables {
                         AtomicComparison.ETCD_VERSION);
     }
 
+    static String pauses(final Row results) {
+        return latencies(results, "get") + "\n\n" + latencies(results, "put");
+    }
+
+    private static String latencies(final Row results, final String op) {
+        final List<Column<Row>> columns = new ArrayList<>();
+        columns.add(new Column<>(op + "s, in ms", row -> title(row.text("side"))));
+        columns.add(new Column<>("servers", row -> row.text("op")));
+        for (final String percentile : List.of("p50", "p99", "p99.9")) {
+            columns.add(new Column<>(
+                    percentile,
+                    row -> Markdown.range(
+                            Spread.of(row.rows("samples").stream()
+                                    .mapToDouble(sample -> sample.row(op).number(percentile.replace(".", "") + "Ms"))
+                                    .toArray()),
+                            "")));
+        }
+        return Markdown.table(results.rows("peers"), columns);
+    }
+
     static String kills(final Row results) {
         final List<Row> clusters = results.rows("clusters");
         return Markdown.table(
@@ -124,7 +144,7 @@ final class Tables {
         final List<Column<Load>> columns = new ArrayList<>();
         columns.add(new Column<>("load", load -> title(load.op())));
         columns.add(new Column<>("in flight", load -> Integer.toString(load.inFlight())));
-        columns.add(new Column<>(name + ", per second", load -> Markdown.rounded(load.rate(side))));
+        columns.add(new Column<>(name + ", per second", load -> Markdown.range(load.spread(side), "")));
         others.forEach(other -> columns.add(
                 new Column<>(name + " / " + titles.apply(other), load -> Markdown.ratio(load.ratio(side, other)))));
         return Markdown.table(Load.in(results, section), columns);

@@ -7,7 +7,9 @@ public enum Client {
     /** On Redis Cluster, with a pool of connections. */
     JEDIS("Jedis"),
     /** On Redis Cluster, with shared connections. */
-    LETTUCE("Lettuce");
+    LETTUCE("Lettuce"),
+    /** Jedis, whose puts wait for the replica. */
+    JEDIS_WAITING("Jedis with WAIT 1");
 
     private final String title;
 
@@ -24,12 +26,17 @@ public enum Client {
         return switch (this) {
             case QUORATE -> new QuorateStore(address);
             case JEDIS -> new JedisStore(address);
+            case JEDIS_WAITING -> new WaitingJedisStore(address);
             case LETTUCE -> new LettuceStore(address);
         };
     }
 
-    /** Jedis has only blocking calls. */
+    /** Jedis has only blocking calls, and only its puts can wait. */
     boolean canDo(final Job job) {
-        return this != JEDIS || job != Job.CALLBACK_GET;
+        return switch (this) {
+            case QUORATE, LETTUCE -> true;
+            case JEDIS -> job != Job.CALLBACK_GET;
+            case JEDIS_WAITING -> job == Job.PUT || job == Job.PUT_WITH_TTL;
+        };
     }
 }

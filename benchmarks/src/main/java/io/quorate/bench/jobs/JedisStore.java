@@ -9,14 +9,16 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.ClusterPipeline;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.params.SetParams;
+import redis.clients.jedis.util.JedisClusterCRC16;
 
 /** Jedis on Redis Cluster, with a connection to each server for every thread. */
-final class JedisStore implements Store {
+sealed class JedisStore implements Store permits WaitingJedisStore {
 
     private static final SetParams SESSION = SetParams.setParams().ex(SESSION_TTL.toSeconds());
     private static final SetParams LOCK = SetParams.setParams().nx().ex(SHORT_TTL.toSeconds());
@@ -38,6 +40,11 @@ final class JedisStore implements Store {
                 .build();
         countCall = redis.scriptLoad(RedisScripts.COUNT_CALL);
         unlock = redis.scriptLoad(RedisScripts.UNLOCK);
+    }
+
+    /** Borrows a connection to the primary of a key. */
+    final Connection connectionFor(final String key) {
+        return redis.getConnectionFromSlot(JedisClusterCRC16.getSlot(key));
     }
 
     @Override

@@ -10,8 +10,8 @@ public enum Job {
     NEW_KEY("put of a new key"),
     /** Reads many plain keys in one call. */
     BATCH("get of " + JobInputs.BATCH_KEYS + " keys"),
-    /** Saves a session. */
-    PUT_WITH_TTL("put with a TTL"),
+    /** Saves a token: on Quorate by {@code AtomicKeys.set}. */
+    PUT_WITH_TTL("set with a TTL"),
     /** Counts a call in a window that expires. */
     RATE_LIMIT("rate limit"),
     /** Takes a free lock, and releases it. */

@@ -45,7 +45,7 @@ public final class JobComparison {
     /** {@return the throughput of every job, with one thread and with many} */
     public Results throughput() throws IOException, InterruptedException {
         try (Closer closer = Closer.create()) {
-            final List<ClientJvm> clients = start(closer, port -> port, KEYS);
+            final List<ClientJvm> clients = start(closer, port -> port, KEYS, Client.values());
             final List<Cell<?>> onKnownKeys = new ArrayList<>();
             final List<Cell<?>> onNewKeys = new ArrayList<>();
             for (final Job job : Job.values()) {
@@ -64,7 +64,8 @@ public final class JobComparison {
         try (Closer closer = Closer.create()) {
             final Relays relays = new Relays(ROUND_TRIP.dividedBy(2));
             closer.register(relays::close);
-            final List<ClientJvm> clients = start(closer, relays::to, FEW_KEYS);
+            final List<ClientJvm> clients =
+                    start(closer, relays::to, FEW_KEYS, Client.QUORATE, Client.JEDIS, Client.LETTUCE);
             final List<Cell<?>> cells = new ArrayList<>();
             for (final Job job : List.of(Job.GET, Job.PUT, Job.BATCH, Job.PUT_WITH_TTL, Job.RATE_LIMIT, Job.LOCK)) {
                 cells.addAll(cells(clients, job, 1));
@@ -73,7 +74,8 @@ public final class JobComparison {
         }
     }
 
-    private List<ClientJvm> start(final Closer closer, final IntUnaryOperator advertised, final int keyCount)
+    private List<ClientJvm> start(
+            final Closer closer, final IntUnaryOperator advertised, final int keyCount, final Client... sides)
             throws IOException, InterruptedException {
         final Path folder = Files.createDirectory(program.newPath("servers"));
         final QuorateNodes nodes = QuorateNodes.start(program, folder, advertised);
@@ -81,7 +83,7 @@ public final class JobComparison {
         final RedisShards shards = RedisShards.start(folder, advertised);
         closer.register(shards::close);
         final List<ClientJvm> clients = new ArrayList<>();
-        for (final Client client : Client.values()) {
+        for (final Client client : sides) {
             final ClientJvm jvm =
                     new ClientJvm(client, client == Client.QUORATE ? nodes.url() : shards.seed(), keyCount);
             closer.register(jvm::close);

@@ -66,6 +66,11 @@ record FinishedRun(RecordedRun run, Row json) {
         return all.getValueAtPercentile(percentile) / NS_PER_US;
     }
 
+    /** The response times of one type, in nanoseconds. */
+    Histogram responses(final String type) {
+        return run.total("rt." + type);
+    }
+
     List<Second> timeline() throws IOException {
         final List<Second> seconds = new ArrayList<>();
         double begin = 0;

@@ -1,6 +1,7 @@
 package io.quorate.bench.plot;
 
 import io.quorate.bench.Spread;
+import io.quorate.ring.Standing;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,9 @@ public final class RatioChart {
     private final String title;
     private final String caption;
     private final List<String> rows = new ArrayList<>();
-    private final Map<String, Map<String, Spread>> panels = new LinkedHashMap<>();
+    private final Map<String, Map<String, Bar>> panels = new LinkedHashMap<>();
+
+    private record Bar(Spread ratio, Standing standing) {}
 
     /** Creates a chart without bars. */
     public RatioChart(final String title, final String caption) {
@@ -43,8 +46,8 @@ public final class RatioChart {
     }
 
     /** Adds a bar. Panels and rows keep the order in which they are first named. */
-    public void add(final String panel, final String row, final Spread ratio) {
-        panels.computeIfAbsent(panel, any -> new LinkedHashMap<>()).put(row, ratio);
+    public void add(final String panel, final String row, final Spread ratio, final Standing standing) {
+        panels.computeIfAbsent(panel, any -> new LinkedHashMap<>()).put(row, new Bar(ratio, standing));
         if (!rows.contains(row)) {
             rows.add(row);
         }
@@ -60,15 +63,16 @@ public final class RatioChart {
         final double reach = MARGIN
                 * panels.values().stream()
                         .flatMap(bars -> bars.values().stream())
+                        .map(Bar::ratio)
                         .mapToDouble(ratio -> Math.max(ratio.max(), 1 / ratio.min()))
                         .reduce(2, Math::max);
         final double width = (double) (Frame.WIDTH - LABELS_WIDTH - PANEL_GAP) / panels.size();
         double left = LABELS_WIDTH;
-        for (final Map.Entry<String, Map<String, Spread>> panel : panels.entrySet()) {
+        for (final Map.Entry<String, Map<String, Bar>> panel : panels.entrySet()) {
             final Axis x = new Axis(1 / reach, reach, left + PANEL_GAP, left + width);
             svg.text(x.at(1), PANEL_TITLE_Y, Frame.NORMAL, Svg.Anchor.MIDDLE, panel.getKey());
             drawGrid(svg, x, bottom);
-            panel.getValue().forEach((row, ratio) -> drawBar(svg, x, row, ratio));
+            panel.getValue().forEach((row, bar) -> drawBar(svg, x, row, bar));
             left += width;
         }
         return svg.finish();
@@ -89,11 +93,12 @@ public final class RatioChart {
         svg.text(x, bottom + Frame.SMALL + TEXT_GAP, Frame.SMALL, Svg.Anchor.MIDDLE, label);
     }
 
-    private void drawBar(final Svg svg, final Axis x, final String row, final Spread ratio) {
+    private void drawBar(final Svg svg, final Axis x, final String row, final Bar bar) {
+        final Spread ratio = bar.ratio();
         final double middle = middle(row);
         final double end = x.at(ratio.median());
         final boolean isGain = ratio.median() >= 1;
-        final String color = ratio.includesOne() ? UNCLEAR : isGain ? GAIN : LOSS;
+        final String color = !bar.standing().isDecided() ? UNCLEAR : isGain ? GAIN : LOSS;
         svg.rect(Math.min(x.at(1), end), middle - BAR_HEIGHT / 2.0, Math.abs(end - x.at(1)), BAR_HEIGHT, color);
         svg.line(x.at(ratio.min()), middle, x.at(ratio.max()), middle, Frame.INK);
         svg.text(

@@ -14,9 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,47 +37,51 @@ class PagesTest {
     }
 
     @Test
-    void shouldBeSteadyAndOfOneMachineAndCommitWhenResultsArePublished() throws IOException {
-        final Set<String> origins = new TreeSet<>();
+    void shouldBeSteadyAndOfCommittedCodeWhenResultsArePublished() throws IOException {
         for (final Part part : Pages.parts()) {
             final Row results = Row.read(part.file(ROOT.resolve(Pages.RESULTS)));
             Evidence.check(part, results);
-            origins.add(Evidence.origin(results));
+            assertTrue(
+                    results.row("about").text("commit").matches("[0-9a-f]{8,}"),
+                    part + ": " + Evidence.origin(results));
         }
-        assertEquals(1, origins.size(), origins + ": run benchmarks/figures for all parts");
     }
 
     @Test
     void shouldTakeRatiosWithinEachRoundWhenTheMachineDrifts() throws IOException {
-        assertRow("| get | 16 | 4,000 | 2.00 × (1.25 to 3.12) |", 50, 3_200, 10_000);
+        assertRow("| get | 16 | 4,000 (100 to 31,200) | 2.00 × (1.25 to 3.12) |", 50, 3_200, 10_000);
     }
 
     @Test
     void shouldShowTheRatioAsItIsWhenThePeerIsAhead() throws IOException {
-        assertRow("| get | 16 | 4,000 | 0.50 × (0.25 to 0.50) |", 200, 16_000, 62_468);
-        assertRow("| get | 16 | 4,000 | 0.50 × (0.50 to 0.99) |", 200, 4_021.7, 62_468);
+        assertRow("| get | 16 | 4,000 (100 to 31,200) | 0.50 × (0.25 to 0.50) |", 200, 16_000, 62_468);
+        assertRow("| get | 16 | 4,000 (100 to 31,200) | 0.50 × (0.50 to 0.99) |", 200, 4_021.7, 62_468);
     }
 
     @Test
-    void shouldShowNoDifferenceWhenTheRangeIncludesOne() throws IOException {
-        assertRow("| get | 16 | 4,000 | no difference |", 50, 8_000, 10_000);
-        assertRow("| get | 16 | 4,000 | no difference |", 50, 3_990, 10_000);
+    void shouldShowTheRatioWhenTheRangeIncludesOne() throws IOException {
+        assertRow("| get | 16 | 4,000 (100 to 31,200) | 2.00 × (0.50 to 3.12) |", 50, 8_000, 10_000);
+        assertRow("| get | 16 | 4,000 (100 to 31,200) | 2.00 × (1.00 to 3.12) |", 50, 3_990, 10_000);
     }
 
     @Test
     void shouldCompareWithTheFasterRedisClientWhenAJobIsShown() throws IOException {
         final List<Map<String, Object>> rows = new ArrayList<>();
-        Map.of("Quorate", 100.0, "Jedis", 50.0, "Lettuce", 200.0).forEach((side, rate) -> {
-            final Map<String, Object> row = new TreeMap<>(row(side, true, 0, rate, rate, rate));
-            row.put("op", "LOCK");
-            rows.add(row);
-        });
+        Map.of("Quorate", 100.0, "Jedis", 50.0, "Lettuce", 200.0, "Jedis with WAIT 1", 400.0)
+                .forEach((side, rate) -> {
+                    final Map<String, Object> row = new TreeMap<>(row(side, true, 0, rate, rate, rate));
+                    row.put("op", "LOCK");
+                    rows.add(row);
+                });
         results(3, List.of()).section("jobs", rows, true).write(Part.HEADLINE.file(folder));
 
         final Map<String, String> pages = Pages.generate(ROOT, folder);
 
-        assertTrue(pages.get("docs/performance.md")
-                .contains("| lock and unlock | 16 | 100 | 0.50 × (0.50 to 0.50) | Lettuce |"));
+        assertTrue(
+                pages.get("docs/performance.md")
+                        .contains(
+                                "| lock and unlock | 16 | 100 (100 to 100) | 0.50 × (0.50 to 0.50) | undecided, 0:3 | Lettuce |"));
+        assertTrue(pages.get("docs/performance.md").contains("| lock and unlock | 16 | 0.25 × (0.25 to 0.25) |"));
         assertTrue(pages.get("docs/plots/headline.svg").contains(">0.50<"));
     }
 

@@ -32,10 +32,14 @@ class JobsTest {
     void shouldDoEveryJobWhenTheStoreIsRedisCluster(@TempDir final Path folder) throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (RedisShards shards = RedisShards.start(folder, port -> port)) {
-            for (final Client client : List.of(Client.JEDIS, Client.LETTUCE)) {
+            for (final Client client : List.of(Client.JEDIS, Client.LETTUCE, Client.JEDIS_WAITING)) {
                 try (Store store = client.connect(shards.seed())) {
                     assertDoesTheBlockingJobs(client, store);
                 }
+            }
+            for (int primary = 0; primary < RedisShards.PRIMARIES; primary++) {
+                assertTrue(RedisServers.call(shards.cluster().node(primary), "INFO commandstats")
+                        .contains("cmdstat_wait"));
             }
         }
     }
