@@ -1,6 +1,7 @@
 package io.quorate.bench.figures;
 
 import io.quorate.bench.Spread;
+import io.quorate.bench.Standing;
 import io.quorate.bench.figures.Markdown.Column;
 import io.quorate.bench.jobs.Client;
 import io.quorate.bench.jobs.Job;
@@ -8,7 +9,6 @@ import io.quorate.bench.jobs.JobComparison;
 import io.quorate.bench.jobs.MemoryPerKey;
 import io.quorate.bench.plot.RatioChart;
 import io.quorate.bench.results.Row;
-import io.quorate.ring.Standing;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.quorate.bench.figures;
 
 import io.quorate.bench.Spread;
+import io.quorate.bench.Standing;
 import io.quorate.bench.results.Row;
-import io.quorate.ring.Standing;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

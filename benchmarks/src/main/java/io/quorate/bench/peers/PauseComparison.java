@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.HdrHistogram.Histogram;
 
 /** Compares the response times of clusters at a fixed rate, healthy and with {@link Pauses} of one server. */
 public final class PauseComparison {

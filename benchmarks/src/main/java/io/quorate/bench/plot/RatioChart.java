@@ -1,7 +1,7 @@
 package io.quorate.bench.plot;
 
 import io.quorate.bench.Spread;
-import io.quorate.ring.Standing;
+import io.quorate.bench.Standing;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
