@@ -98,11 +98,12 @@ final class Entries {
             return new Found(newGeneration(), null, entry.version());
         }
         final byte[] bytes = entry.bytes();
-        final boolean isHit = bytes != null
+        if (bytes != null
                 && bytes.length >= HEADER_BYTES
-                && Arrays.equals(bytes, 0, HEADER_BYTES, encode(address, generation, new byte[0]), 0, HEADER_BYTES);
-        return new Found(
-                generation, isHit ? Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length) : null, entry.version());
+                && Arrays.equals(bytes, 0, HEADER_BYTES, encode(address, generation, new byte[0]), 0, HEADER_BYTES)) {
+            return new Found(generation, Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length), entry.version());
+        }
+        return new Found(generation, null, entry.version());
     }
 
     /** Null if the cache has none, and no space for one. */

@@ -99,7 +99,7 @@ class ExpiringCheckTest {
             for (int i = 0; i < 1_000; i++) {
                 final int key = random.nextInt(10);
                 final PlannedOperation operation = PlannedOperations.of(i, type, key);
-                final long beganNs = i * 150 * MS;
+                final long beganNs = i * 150L * MS;
                 later.accept(beganNs, sentNs -> {
                     final long token = check.begin(operation, beganNs);
                     final boolean timesOut = random.nextInt(300) == 0;
