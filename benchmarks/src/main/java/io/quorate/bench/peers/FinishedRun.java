@@ -61,14 +61,22 @@ record FinishedRun(RecordedRun run, Row json) {
 
     /** A percentile of the response times of all types together. */
     double responseUs(final double percentile) {
-        final Histogram all = new Histogram(DIGITS);
-        run.tags().stream().filter(tag -> tag.startsWith("rt.")).forEach(tag -> all.add(run.total(tag)));
-        return all.getValueAtPercentile(percentile) / NS_PER_US;
+        return sumOf("rt.").getValueAtPercentile(percentile) / NS_PER_US;
     }
 
     /** The response times of one type, in nanoseconds. */
     Histogram responses(final String type) {
-        return run.total("rt." + type);
+        final Histogram times = sumOf("rt." + type + ".");
+        if (times.getTotalCount() == 0) {
+            throw new IllegalStateException("the run has no times of " + type + ", only " + run.tags());
+        }
+        return times;
+    }
+
+    private Histogram sumOf(final String tagPrefix) {
+        final Histogram sum = new Histogram(DIGITS);
+        run.tags().stream().filter(tag -> tag.startsWith(tagPrefix)).forEach(tag -> sum.add(run.total(tag)));
+        return sum;
     }
 
     List<Second> timeline() throws IOException {
