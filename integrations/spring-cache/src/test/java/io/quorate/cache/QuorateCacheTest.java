@@ -11,6 +11,7 @@ import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.node.MemoryEngine;
+import io.quorate.ring.RingConfig;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import java.io.File;
 import java.io.IOException;
@@ -249,7 +250,10 @@ class QuorateCacheTest {
         final AtomicInteger started = new AtomicInteger();
         try (EmbeddedCluster unequal = EmbeddedCluster.builder()
                         .engines((node, env) -> new MemoryEngine(
-                                env, Long.MAX_VALUE, started.getAndIncrement() == 0 ? 64 << 20 : 2 << 20))
+                                env,
+                                RingConfig.DEFAULT.hash(),
+                                Long.MAX_VALUE,
+                                started.getAndIncrement() == 0 ? 64 << 20 : 2 << 20))
                         .start();
                 QuorateClient own = unequal.clientBuilder()
                         .requestTimeout(Duration.ofMinutes(1))
