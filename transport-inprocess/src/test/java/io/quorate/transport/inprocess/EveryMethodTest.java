@@ -67,6 +67,7 @@ class EveryMethodTest {
             "withInitialTtl",
             "withExpiry",
             "withLeaseText",
+            "asCache",
             "cancel",
             "close",
             "nodes",

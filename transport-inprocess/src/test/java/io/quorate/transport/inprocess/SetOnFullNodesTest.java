@@ -59,11 +59,17 @@ final class SetOnFullNodesTest {
                     client.put("key" + count, "value");
                 }
             });
-            final String key = "k".repeat(200);
-            assertThrows(InDoubtException.class, () -> client.atomic().set(key, "value"));
+            // A store that cannot split one segment may still have space in another.
+            final String prefix = "k".repeat(200);
+            final InDoubtException doubt = assertThrows(InDoubtException.class, () -> {
+                while (count.incrementAndGet() < 100_000) {
+                    client.atomic().set(prefix + count, "value");
+                }
+            });
+            assertTrue(doubt.getMessage().contains("full"), doubt::getMessage);
             cluster.node(2).pause();
 
-            assertEquals("value", client.atomic().get(key).text());
+            assertEquals("value", client.atomic().get(prefix + count).text());
         }
     }
 }

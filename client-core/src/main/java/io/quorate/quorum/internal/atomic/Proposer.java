@@ -66,6 +66,10 @@ public final class Proposer implements KeyMachine {
     private @Nullable OwnClaim claim;
 
     private @Nullable QuorateException lastError;
+
+    /** Why replicas keep an attempt in doubt. It says more than the error of the last phase, which the deadline cuts short. */
+    private @Nullable OverloadedException overload;
+
     private long outbidTimestamp;
 
     /** No operation that waits has an earlier deadline. */
@@ -419,6 +423,7 @@ public final class Proposer implements KeyMachine {
     }
 
     private void answer(final Attempt chosen, final KeyEffects out) {
+        overload = null;
         for (int i = 0; i < chosen.verdicts().length; i++) {
             if (waiting.remove(chosen.proposals().get(i))) {
                 out.succeed(chosen.proposals().get(i), chosen.verdicts()[i]);
@@ -508,6 +513,7 @@ public final class Proposer implements KeyMachine {
             return;
         }
         lastError = failed.error();
+        overload = failed.error() instanceof OverloadedException refusal ? refusal : overload;
         if (ended instanceof Stage.Proposing proposed && !failed.mayBeStored()) {
             final Version withdrawn = proposed.attempt().version();
             open.removeIf(attempt -> attempt.version().equals(withdrawn));
@@ -621,7 +627,8 @@ public final class Proposer implements KeyMachine {
 
     private void fail(final Proposal proposal, final KeyEffects.Reason reason, final KeyEffects out) {
         if (waiting.contains(proposal)) {
-            final QuorateException error = lastError;
+            final boolean staysInDoubt = reason == KeyEffects.Reason.DEADLINE && !proposal.attempts.isEmpty();
+            final QuorateException error = staysInDoubt && overload != null ? overload : lastError;
             drop(proposal);
             out.fail(proposal, reason, error);
         }
@@ -640,6 +647,7 @@ public final class Proposer implements KeyMachine {
     private void endRound() {
         stage = Stage.Ready.CHOOSING;
         lastError = null;
+        overload = null;
     }
 
     @Override
