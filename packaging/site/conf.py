@@ -24,7 +24,7 @@ smartquotes = False
 suppress_warnings = ["misc.highlighting_failure"]
 
 html_theme = "furo"
-html_search_scorer = "scorer.js"
+html_search_scorer = str(Path(__file__).with_name("scorer.js"))
 html_extra_path = [str(FILES)]
 html_copy_source = html_show_copyright = html_use_index = False
 
