@@ -44,7 +44,7 @@ final class SetBugTest {
                 in("PhaseStart", "|| !current.allHave(NodeFeature.SHORT_SETS)", "")),
         REFUSAL_FAILS_THE_SET(
                 "shouldPrepareWhenNodesRefuseWhatTheyHadOffered",
-                in("Proposer", "set && out.nowNs() - set.deadlineNs() < 0", "set && false")),
+                in("Proposer", "out.nowNs() - set.deadlineNs() < 0", "false")),
         REFUSED_SET_AWAITS_A_SILENT_REPLICA(
                 "shouldPrepareSoonWhenOneReplicaRefusesAndOneIsSilent",
                 in("PhaseMachine", "pairs.hasFallback &&", "false &&")),
