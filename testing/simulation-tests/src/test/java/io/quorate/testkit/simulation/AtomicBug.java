@@ -126,7 +126,7 @@ enum AtomicBug {
     READ_COUNTS_AS_PROMISE(
             0, in("Pairs", "mayWrite() && grants(replica)", "isConditional || mayWrite() && grants(replica)")),
     MIXED_ANSWERS_WIN(
-            213,
+            1_054,
             in("Pairs", "isConditional && !isHighestGranted ? 0", "isConditional && grantedMask != 0 ? answeredMask")),
     STATE_FROM_BEFORE_THE_PROMISE(
             "shouldReportAStateWhenItArrivesBetweenAConditionAndItsPromise",

@@ -47,14 +47,16 @@ final class PlantedSource {
     }
 
     /** Runs a test, and returns null if it passes. Only a failed assertion counts: any other exception says that the edit has broken something else. */
-    static String failureOf(final ClassLoader planted, final Class<?> test, final String name)
+    static String failureOf(
+            final ClassLoader planted, final Class<?> test, final String name, final Object... arguments)
             throws ReflectiveOperationException {
         final Class<?> scripts = planted.loadClass(test.getName());
         final Constructor<?> constructor = scripts.getDeclaredConstructor();
-        final Method script = scripts.getDeclaredMethod(name);
+        final Method script = scripts.getDeclaredMethod(
+                name, Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new));
         AccessibleObject.setAccessible(new AccessibleObject[] {constructor, script}, true);
         try {
-            script.invoke(constructor.newInstance());
+            script.invoke(constructor.newInstance(), arguments);
             return null;
         } catch (final InvocationTargetException e) {
             if (!(e.getCause() instanceof AssertionError)) {
