@@ -29,6 +29,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.data.redis.cache.BatchStrategies;
 import org.springframework.data.redis.cache.RedisCacheConfiguration;
 import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.cache.RedisCacheWriter;
@@ -69,7 +70,8 @@ class SameAsRedisTest {
             final Method create = ReflectionUtils.findMethod(
                     RedisCacheWriter.class, "create", RedisConnectionFactory.class, Consumer.class);
             if (create == null) {
-                return RedisCacheWriter.nonLockingRedisCacheWriter(connections);
+                // Version 3 cannot call KEYS on the Lettuce of this build.
+                return RedisCacheWriter.nonLockingRedisCacheWriter(connections, BatchStrategies.scan(1_000));
             }
             final Method immediate = Class.forName(RedisCacheWriter.class.getName() + "$RedisCacheWriterConfigurer")
                     .getMethod("immediateWrites");
