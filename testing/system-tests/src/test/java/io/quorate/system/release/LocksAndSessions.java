@@ -77,11 +77,18 @@ final class LocksAndSessions {
     /** The constructor that takes beans needs spring-boot-autoconfigure, which this module lacks. */
     private static QuorateSessionRepository withCustomSerializer(final QuorateClient client)
             throws ReflectiveOperationException {
-        final Method find = Class.forName("io.quorate.session.CustomSerializer").getMethod("in", BeanFactory.class);
+        final Method find = Class.forName("io.quorate.serializer.CustomSerializer")
+                .getMethod("in", BeanFactory.class, String.class, String.class);
         find.setAccessible(true);
         final QuorateSessionRepository sessions = LocksAndSessionsWriter.sessions(client);
         new DirectFieldAccessor(sessions)
-                .setPropertyValue("codec.custom", find.invoke(null, CustomSessionWriter.beans()));
+                .setPropertyValue(
+                        "codec.serializer.custom",
+                        find.invoke(
+                                null,
+                                CustomSessionWriter.beans(),
+                                "springSessionConversionService",
+                                "springSessionDefaultRedisSerializer"));
         return sessions;
     }
 
