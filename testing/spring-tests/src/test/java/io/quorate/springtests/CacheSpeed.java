@@ -31,7 +31,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 class CacheSpeed {
     private static final int THREADS = 32;
     private static final int KEYS = 10_000;
-    private static final int SECONDS = 2;
+    private static final int SECONDS = 3;
     private static final int WARM_ROUNDS = 8;
     private static final int ROUNDS = 7;
 
