@@ -3,7 +3,6 @@ package io.quorate.testkit.contract.target;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,9 @@ public final class ServerProcess implements TargetServer {
     private static final int DIAL_MS = 1_000;
     private static final long STOP_S = 10;
     private static final int MAX_LOG_CHARS = 4_000;
+
+    /** Below the ephemeral ports of Linux, macOS and Windows. */
+    private static final PortBlocks PORTS = new PortBlocks(10_000, 40, 250);
 
     private final int port;
     private final List<String> command;
@@ -62,15 +64,13 @@ public final class ServerProcess implements TargetServer {
     }
 
     /**
-     * Finds a port of the loopback interface that is free now.
+     * Finds a port of the loopback interface that is free now. Tests that run at the same time get different ones.
      *
      * @return the port
      * @throws IOException if there is none
      */
     public static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
+        return PORTS.take();
     }
 
     private Process launch() throws IOException {
