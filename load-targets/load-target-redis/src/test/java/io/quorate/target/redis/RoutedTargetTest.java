@@ -20,6 +20,7 @@ import io.quorate.target.TargetException;
 import io.quorate.target.TargetProvider;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.contract.target.TargetCaller;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.RedisCluster;
 import io.quorate.testkit.server.RedisServers;
 import java.nio.ByteBuffer;
@@ -306,12 +307,22 @@ class RoutedTargetTest {
     @Test
     void shouldAskASentinelAgainWhenItsFirstHandshakeFailsWithoutACause() throws Exception {
         final AtomicInteger handshakes = new AtomicInteger();
-        try (TestProxy sentinel = new TestProxy(command -> command.equals("HELLO") && handshakes.incrementAndGet() == 1
-                ? TestProxy.HANG_UP
-                : "-NOAUTH Authentication required.\r\n")) {
+        try (TestProxy sentinel = new TestProxy(command -> {
+            awaitDialingThread();
+            return command.equals("HELLO") && handshakes.incrementAndGet() == 1
+                    ? TestProxy.HANG_UP
+                    : "-NOAUTH Authentication required.\r\n";
+        })) {
             assertRefused("it refuses the login", SENTINEL, "main", Map.of(), sentinel.address());
             assertEquals(3, handshakes.get(), "the broken one, one without a login and one with; a refusal is final");
         }
+    }
+
+    /** Lettuce loses a refusal that comes before this thread listens. That would add an attempt. */
+    private static void awaitDialingThread() {
+        Poll.until("the dialing thread waits for its handshake", () -> Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread ->
+                        thread.getName().startsWith("redis-sentinel") && thread.getState() == Thread.State.WAITING));
     }
 
     /** The two Sentinels never meet, as on the two sides of a partition. */
