@@ -1,8 +1,8 @@
 package io.quorate.bench.peers;
 
-import io.quorate.internal.net.FreePorts;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.contract.target.TargetServer;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.testkit.server.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ public final class QuorateNodes implements AutoCloseable {
             final IntUnaryOperator advertised,
             final IntFunction<List<String>> options)
             throws IOException, InterruptedException {
-        final List<Integer> ports = FreePorts.find("127.0.0.1", COUNT);
+        final List<Integer> ports = Ports.take(COUNT);
         final List<String> names = ports.stream()
                 .map(port -> "127.0.0.1:" + advertised.applyAsInt(port))
                 .toList();

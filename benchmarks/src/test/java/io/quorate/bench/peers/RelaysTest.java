@@ -3,6 +3,7 @@ package io.quorate.bench.peers;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,7 +18,7 @@ class RelaysTest {
         final InetAddress loopback = InetAddress.getLoopbackAddress();
         final Duration delay = Duration.ofMillis(50);
         try (Relays relays = new Relays(delay);
-                ServerSocket listener = new ServerSocket(0, 0, loopback);
+                ServerSocket listener = new ServerSocket(Ports.take(), 0, loopback);
                 Socket client = new Socket(loopback, relays.to(listener.getLocalPort()));
                 Socket server = listener.accept()) {
             final long startNs = System.nanoTime();

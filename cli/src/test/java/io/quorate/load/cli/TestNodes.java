@@ -2,7 +2,6 @@ package io.quorate.load.cli;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.internal.net.FreePorts;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
@@ -12,6 +11,7 @@ import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.GrpcNodeServer;
@@ -51,7 +51,7 @@ public final class TestNodes implements AutoCloseable {
     private static TestNodes start(final List<RingConfig> placements, final UnaryOperator<StorageEngine> fault)
             throws IOException {
         final TestNodes started = new TestNodes();
-        FreePorts.find("127.0.0.1", placements.size()).forEach(port -> started.addresses.add("127.0.0.1:" + port));
+        Ports.take(placements.size()).forEach(port -> started.addresses.add("127.0.0.1:" + port));
         final List<NodeDescriptor> members =
                 started.addresses.stream().map(NodeDescriptor::of).toList();
         for (int i = 0; i < placements.size(); i++) {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.QuorateClient;
 import io.quorate.internal.files.UserFile;
 import io.quorate.shedlock.QuorateLockProvider;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.direct.internal.url.DirectProvider;
@@ -127,7 +128,7 @@ class ConventionsTest {
         final DefaultSslBundleRegistry bundles = new DefaultSslBundleRegistry("b", first);
         final List<Path> copies = new ArrayList<>();
 
-        try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket server = new ServerSocket(Ports.take(), 50, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout(60_000);
             withBundles(bundles, server.getLocalPort()).run(context -> {
                 awaitClient(server, first, first);

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.internal.net.FreePorts;
 import io.quorate.ring.HostPort;
+import io.quorate.testkit.internal.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -33,8 +33,7 @@ class MeetingTest {
     private Path temp;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final HostPort address =
-            new HostPort("127.0.0.1", FreePorts.find("127.0.0.1", 1).get(0));
+    private final HostPort address = new HostPort("127.0.0.1", Ports.take());
 
     MeetingTest() throws IOException {}
 

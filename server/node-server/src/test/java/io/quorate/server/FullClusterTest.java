@@ -11,8 +11,8 @@ import io.quorate.Lease;
 import io.quorate.QuorateClient;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,9 +35,7 @@ class FullClusterTest {
 
     @BeforeEach
     void startCluster() throws Exception {
-        members = FreePorts.find("127.0.0.1", 3).stream()
-                .map(port -> "127.0.0.1:" + port)
-                .toList();
+        members = Ports.take(3).stream().map(port -> "127.0.0.1:" + port).toList();
         for (final String member : members) {
             nodes.add(start(member));
         }

@@ -13,7 +13,6 @@ import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.quorate.QuorateClient;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
@@ -24,6 +23,7 @@ import io.quorate.node.SyncOptions;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeStartException.Step;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransport;
@@ -243,7 +243,7 @@ class NodeServerTest {
     @Test
     void shouldReleaseItsFolderWhenItsPortIsTaken() throws Exception {
         final NodeServerBuilder builder;
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket taken = new ServerSocket(Ports.take(), 1, InetAddress.getLoopbackAddress())) {
             builder = NodeServer.builder()
                     .listen("127.0.0.1:" + taken.getLocalPort())
                     .placement(ONE_COPY)
@@ -345,8 +345,6 @@ class NodeServerTest {
     }
 
     private static List<String> freeAddresses(final int count) throws IOException {
-        return FreePorts.find("127.0.0.1", count).stream()
-                .map(port -> "127.0.0.1:" + port)
-                .toList();
+        return Ports.take(count).stream().map(port -> "127.0.0.1:" + port).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.redis;
 
+import io.quorate.testkit.internal.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,7 +16,7 @@ public final class TestProxy implements AutoCloseable {
     /** At the end of a reply, or alone: the proxy then closes the connection. */
     public static final String HANG_UP = "<hang up>";
 
-    private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket socket = new ServerSocket(Ports.take(), 50, InetAddress.getLoopbackAddress());
     private final UnaryOperator<String> others;
 
     /**

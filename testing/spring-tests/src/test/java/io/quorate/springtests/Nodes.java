@@ -1,10 +1,10 @@
 package io.quorate.springtests;
 
 import io.quorate.QuorateClient;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.server.NodeServer;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.internal.Jvm;
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class Nodes implements AutoCloseable {
     }
 
     Nodes(final Path folder) throws IOException, InterruptedException {
-        final List<Integer> ports = FreePorts.find("127.0.0.1", 3);
+        final List<Integer> ports = Ports.take(3);
         peers = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         for (final int port : ports) {
             processes.add(launch(Nodes.class, port, folder, "127.0.0.1:" + port, peers));

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.internal.net.FreePorts;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeServer;
+import io.quorate.testkit.internal.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -63,7 +63,7 @@ class RollingDeployTest {
         assumeTrue(releases != null, "needs -Dquorate.releases, as in .ci/run spring");
         assertTrue(Files.isDirectory(Path.of(releases, name, "lib")), "run packaging/dist/build-releases " + name);
         final Path release = Path.of(releases, name).toRealPath();
-        final List<Integer> ports = FreePorts.find("127.0.0.1", 2);
+        final List<Integer> ports = Ports.take(2);
         final String address = "127.0.0.1:" + ports.get(0);
         final String url = "--quorate.url=quorate://" + address;
         final Path log = folder.resolve("old.log");

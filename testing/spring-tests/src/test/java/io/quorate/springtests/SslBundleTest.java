@@ -3,11 +3,11 @@ package io.quorate.springtests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.QuorateClient;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeServer;
 import io.quorate.spring.QuorateAutoConfiguration;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.grpc.GrpcTls;
@@ -40,7 +40,7 @@ class SslBundleTest {
 
     @Test
     void shouldConnectWithoutACopyOnDiskWhenTheBundleIsRenewed() throws Exception {
-        final String address = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        final String address = Ports.address();
         final String bundle = "--spring.ssl.bundle.pem.kv.";
         final Set<Path> before = temporaryCopies();
         issue("old");

@@ -4,15 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.QuorateClientBuilder;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.quorum.Consistency;
+import io.quorate.testkit.internal.Ports;
 import java.io.File;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +21,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * The cluster of every system test: nodes as an operator starts them, each in a process of its own. Nodes have numbers
@@ -38,7 +34,6 @@ public final class NodeProcesses implements AutoCloseable {
     /** Options and logs of three stores. */
     public static final long EMPTY_BYTES = 500_000;
 
-    private static final String LOOPBACK = "127.0.0.1";
     private static final int MAX_NODES = 11;
     private static final long TIMEOUT_S = 1_200;
 
@@ -50,15 +45,12 @@ public final class NodeProcesses implements AutoCloseable {
     private final Map<Integer, Program> nodes = new TreeMap<>();
     private final List<Program> started = new ArrayList<>();
 
-    private NodeProcesses(
-            final Path folder, final Map<String, String> environment, final String host, final @Nullable String ring)
+    private NodeProcesses(final Path folder, final Map<String, String> environment, final @Nullable String ring)
             throws IOException {
         this.folder = folder;
         this.environment = environment;
         this.ring = ring;
-        this.addresses = FreePorts.find(host, MAX_NODES).stream()
-                .map(port -> host + ':' + port)
-                .toList();
+        this.addresses = Stream.generate(Ports::address).limit(MAX_NODES).toList();
     }
 
     /** Starts three nodes with {@code --peers}, and waits until they listen. */
@@ -70,7 +62,7 @@ public final class NodeProcesses implements AutoCloseable {
     /** The same, with more in their environment. */
     public static NodeProcesses start(final Path folder, final Map<String, String> environment, final String... options)
             throws IOException, InterruptedException {
-        final NodeProcesses cluster = new NodeProcesses(folder, environment, LOOPBACK, null);
+        final NodeProcesses cluster = new NodeProcesses(folder, environment, null);
         cluster.commonOptions.add("--peers=" + cluster.target());
         cluster.commonOptions.addAll(List.of(options));
         boolean ok = false;
@@ -98,7 +90,7 @@ public final class NodeProcesses implements AutoCloseable {
     /** The same for any ring source. */
     public static NodeProcesses withRing(final Path folder, final Map<String, String> environment, final String ring)
             throws IOException {
-        final NodeProcesses cluster = new NodeProcesses(folder, environment, ownHost(), ring);
+        final NodeProcesses cluster = new NodeProcesses(folder, environment, ring);
         cluster.commonOptions.addAll(List.of(
                 "--ring=" + ring,
                 "--linearizable-puts",
@@ -109,31 +101,9 @@ public final class NodeProcesses implements AutoCloseable {
 
     /** For linearizable nodes of any release. The test launches each, with the options that its release knows. */
     public static NodeProcesses ofReleases(final Path folder) throws IOException {
-        final NodeProcesses cluster = new NodeProcesses(folder, Map.of(), ownHost(), null);
+        final NodeProcesses cluster = new NodeProcesses(folder, Map.of(), null);
         cluster.commonOptions.add("--linearizable-puts");
         return cluster;
-    }
-
-    /** On the usual address, any connection of the machine could take the port of a node that is not running. */
-    private static String ownHost() {
-        return OS.LINUX.isCurrentOs()
-                ? "127.0.1." + (1 + ProcessHandle.current().pid() % 250)
-                : LOOPBACK;
-    }
-
-    /** The first of three, for {@code quorate up}. */
-    public static int freePortsInARow() throws IOException {
-        while (true) {
-            final int first = FreePorts.find(LOOPBACK, 1).get(0);
-            try {
-                for (int i = 1; i < COUNT; i++) {
-                    new ServerSocket(first + i, 1, InetAddress.getLoopbackAddress()).close();
-                }
-                return first;
-            } catch (final BindException e) {
-                System.out.println("a port after " + first + " is taken");
-            }
-        }
     }
 
     /** Settings of a client that a busy machine does not keep from connecting. */

@@ -4,13 +4,12 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.contract.ContractNodes;
 import io.quorate.testkit.contract.GatedEngine;
 import io.quorate.testkit.contract.ReplicaHarness;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.Transport;
 import io.quorate.transport.grpc.GrpcNodeServer;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,7 +37,7 @@ final class DirectHarness implements ReplicaHarness {
 
     @Override
     public NodeDescriptor startNode() {
-        final NodeDescriptor node = NodeDescriptor.of("127.0.0.1:" + freePort());
+        final NodeDescriptor node = NodeDescriptor.of(Ports.address());
         restart(node);
         return node;
     }
@@ -88,14 +87,5 @@ final class DirectHarness implements ReplicaHarness {
     public void close() {
         servers.values().forEach(running -> running.stop(Duration.ZERO));
         nodes.close();
-    }
-
-    /** A member needs its name, and so its port, before its server runs. */
-    static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

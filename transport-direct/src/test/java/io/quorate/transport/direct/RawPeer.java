@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplyFields;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
@@ -37,7 +38,7 @@ final class RawPeer implements AutoCloseable {
     }
 
     static ServerSocket listen() throws IOException {
-        final ServerSocket port = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+        final ServerSocket port = new ServerSocket(Ports.take(), 8, InetAddress.getLoopbackAddress());
         port.setSoTimeout((int) Caller.PATIENCE.toMillis());
         return port;
     }

@@ -7,6 +7,7 @@ import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.grpc.GrpcNodeServer;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
@@ -14,7 +15,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
-import java.net.ServerSocket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -122,16 +122,10 @@ class ReadmeExampleTest {
         return printed.toString(StandardCharsets.UTF_8);
     }
 
-    private static List<NodeDescriptor> threeMembers() throws IOException {
-        final List<NodeDescriptor> members = new ArrayList<>();
-        try (ServerSocket first = new ServerSocket(0);
-                ServerSocket second = new ServerSocket(0);
-                ServerSocket third = new ServerSocket(0)) {
-            for (final ServerSocket socket : List.of(first, second, third)) {
-                members.add(NodeDescriptor.of("127.0.0.1:" + socket.getLocalPort()));
-            }
-        }
-        return members;
+    private static List<NodeDescriptor> threeMembers() {
+        return Ports.take(3).stream()
+                .map(port -> NodeDescriptor.of("127.0.0.1:" + port))
+                .toList();
     }
 
     private static GrpcNodeServer start(final NodeDescriptor self, final List<NodeDescriptor> members)

@@ -9,6 +9,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.Firewall;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -33,7 +34,7 @@ class SilentNodesTest {
     @ParameterizedTest
     @ValueSource(strings = {"1", "4", "stream", "unary"})
     void shouldServeWithinFiveSecondsWhenAllConnectionsAreDropped(final String kind) throws IOException {
-        final int port = DirectHarness.freePort();
+        final int port = Ports.take();
         try (Firewall firewall = new Firewall(port);
                 RealNode node = new RealNode(firewall.address(), options -> options.listen("127.0.0.1:" + port));
                 QuorateClient client = QuorateClient.builder()

@@ -13,6 +13,7 @@ import io.quorate.error.ConnectionFailedException;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.RecordingListener;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import java.io.DataInputStream;
@@ -44,7 +45,7 @@ class DialFailureTest {
 
     @Test
     void shouldSayConnectionRefusedWhenNobodyListens() {
-        final Wire wire = new Wire(transport, "127.0.0.1:" + GrpcHarness.freePort());
+        final Wire wire = new Wire(transport, Ports.address());
 
         assertEquals("connection refused", wire.dialInVain());
         assertEquals(

@@ -11,6 +11,7 @@ import io.quorate.error.QuorumNotMetException;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.contract.ContractNodes;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ class GrpcClusterTest {
     @BeforeEach
     void startAll() throws IOException {
         for (int i = 0; i < NODES; i++) {
-            members.add(NodeDescriptor.of("127.0.0.1:" + GrpcHarness.freePort()));
+            members.add(NodeDescriptor.of(Ports.address()));
             start(members.get(i));
         }
         client = QuorateClient.builder()

@@ -4,11 +4,10 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.contract.ContractNodes;
 import io.quorate.testkit.contract.GatedEngine;
 import io.quorate.testkit.contract.ReplicaHarness;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.Transport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +36,7 @@ final class GrpcHarness implements ReplicaHarness {
 
     @Override
     public NodeDescriptor startNode() {
-        final NodeDescriptor node = NodeDescriptor.of("127.0.0.1:" + freePort());
+        final NodeDescriptor node = NodeDescriptor.of(Ports.address());
         restart(node);
         return node;
     }
@@ -87,14 +86,5 @@ final class GrpcHarness implements ReplicaHarness {
     public void close() {
         servers.values().forEach(server -> server.stop(Duration.ZERO));
         nodes.close();
-    }
-
-    /** A member needs its name, and so its port, before its server runs. */
-    static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.transport.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.QuorateClient;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageEngine;
@@ -11,6 +10,7 @@ import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.NodeSpace;
 import io.quorate.testkit.ForwardingEngine;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.time.SystemEnv;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,7 +22,7 @@ class GrpcSpaceTest {
     @ParameterizedTest
     @CsvSource({"UNARY, true", "UNARY, false", "STREAM, true", "STREAM, false"})
     void shouldCarryOnlyKnownFiguresWhenAClientAsks(final GrpcWire wire, final boolean isKnown) throws IOException {
-        final String name = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        final String name = Ports.address();
         final NodeConfig config = NodeConfig.of(name, List.of(NodeDescriptor.of(name)));
         try (SystemEnv env = new SystemEnv("test-node");
                 StorageNode node = new StorageNode(config, engine(env, isKnown), env);

@@ -10,6 +10,7 @@ import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaReply;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Addresses in which a URI would see something else. */
 public class Ipv6Test {
     public static void assumeIpv6() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getAllByName("::1")[0])) {
+        try (ServerSocket socket = new ServerSocket(Ports.take(), 1, InetAddress.getAllByName("::1")[0])) {
             assumeTrue(socket.isBound());
         } catch (final IOException e) {
             assumeTrue(false, "this machine has no IPv6 loopback: " + e.getMessage());
@@ -61,7 +62,7 @@ public class Ipv6Test {
     void shouldServeAClusterWhoseMembersAreNamedInDifferentWays() throws IOException {
         assumeIpv6();
         final List<NodeDescriptor> members = Stream.of("127.0.0.1", "[::1]", "localhost", "[::ffff:127.0.0.1]")
-                .map(host -> NodeDescriptor.of(host + ':' + GrpcHarness.freePort()))
+                .map(host -> NodeDescriptor.of(host + ':' + Ports.take()))
                 .toList();
         final SystemEnv env = new SystemEnv("test-node");
         final List<GrpcNodeServer> servers = new ArrayList<>();

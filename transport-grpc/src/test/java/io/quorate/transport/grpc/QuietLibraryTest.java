@@ -14,6 +14,7 @@ import io.quorate.proto.kvstore.GetResponse;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.testkit.contract.NodeBehaviour;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import java.io.IOException;
@@ -86,7 +87,7 @@ class QuietLibraryTest {
     @Test
     void shouldPrintNothingWhenThePortIsRefused() {
         try (GrpcTransport transport = GrpcTransport.create()) {
-            assertEquals("connection refused", new Wire(transport, "127.0.0.1:" + GrpcHarness.freePort()).dialInVain());
+            assertEquals("connection refused", new Wire(transport, Ports.address()).dialInVain());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -21,7 +22,7 @@ final class RawServer implements AutoCloseable {
 
     RawServer(final Talk talk) {
         try {
-            listening = new ServerSocket(0, 16, InetAddress.getLoopbackAddress());
+            listening = new ServerSocket(Ports.take(), 16, InetAddress.getLoopbackAddress());
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

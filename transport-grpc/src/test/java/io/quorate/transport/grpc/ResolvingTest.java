@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.quorate.ring.HostPort;
 import io.quorate.testkit.TestReply;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplicaListener;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -55,7 +56,7 @@ class ResolvingTest {
     @Test
     void shouldTryEveryAddressOfTheName() {
         try (TestNode node = new TestNode()) {
-            ports = List.of(GrpcHarness.freePort(), node.server().port());
+            ports = List.of(Ports.take(), node.server().port());
 
             new Wire(transport, "several.example:7000").dial().ask(Wire.read("k"));
 
@@ -68,7 +69,7 @@ class ResolvingTest {
         try (RawServer silent = new RawServer(socket -> {});
                 TestNode node = new TestNode()) {
             final int port = HostPort.parse(silent.address()).port();
-            ports = List.of(port, GrpcHarness.freePort(), port, node.server().port());
+            ports = List.of(port, Ports.take(), port, node.server().port());
 
             final TestReply reply =
                     new Wire(transport, "several.example:7000").dial().ask(Wire.read("k"));

@@ -10,6 +10,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.grpc.internal.client.Traffic;
 import io.quorate.transport.internal.frame.FrameFormat;
@@ -46,7 +47,7 @@ class TrafficTest {
     void start() throws IOException {
         final List<NodeDescriptor> members = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
-            members.add(NodeDescriptor.of("127.0.0.1:" + GrpcHarness.freePort()));
+            members.add(NodeDescriptor.of(Ports.address()));
         }
         for (final NodeDescriptor member : members) {
             final StorageNode node = new StorageNode(NodeConfig.of(member.name(), members), new MemoryEngine(env), env);

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.Json;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,7 +32,7 @@ class DoctorCommandTest {
     @Tag("slow")
     @Test
     void shouldMeasureMachineAndNodesAndNameTheOneThatCannotBeReached() throws IOException {
-        final String nobody = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        final String nobody = Ports.address();
         try (TestNodes nodes = TestNodes.start(3)) {
             final Cli.Result result = Cli.run(
                     "doctor",
@@ -64,7 +64,7 @@ class DoctorCommandTest {
     @Tag("slow")
     @Test
     void shouldStillDiagnoseTheMachineWhenNoServerCanBeReached() throws IOException {
-        final String nobody = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        final String nobody = Ports.address();
         final Cli.Result result = Cli.run("doctor", "--hiccup=100ms", "--target=" + nobody);
 
         assertEquals(ExitCode.CANNOT_CONNECT, result.exitCode(), result.toString());
@@ -83,7 +83,7 @@ class DoctorCommandTest {
     void shouldNotWaitForASilentServerWhenInterrupted(final int queued) throws IOException {
         Program.assumeIsHeard(SIGTERM);
         final List<Socket> queue = new ArrayList<>();
-        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket silent = new ServerSocket(Ports.take(), 1, InetAddress.getLoopbackAddress())) {
             for (int i = 0; i < queued; i++) {
                 queue.add(new Socket(silent.getInetAddress(), silent.getLocalPort()));
             }

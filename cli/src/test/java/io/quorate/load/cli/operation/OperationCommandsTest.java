@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.io.ByteArrayInputStream;
@@ -244,7 +244,7 @@ class OperationCommandsTest {
 
     @Test
     void shouldSayWhyEachServerCannotBeReachedWhenThePortIsWrong() throws IOException {
-        final List<Integer> ports = FreePorts.find("127.0.0.1", 2);
+        final List<Integer> ports = Ports.take(2);
         final String one = "127.0.0.1:" + ports.get(0);
         final String two = "127.0.0.1:" + ports.get(1);
         final Cli.Result result = Cli.run("get", "--dial-timeout=10s", "--target=" + one + "," + two, "key");

@@ -16,6 +16,7 @@ import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.ring.HostPort;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -73,7 +74,7 @@ class TransportChoiceTest {
 
     @Test
     void shouldNameTheTimeoutWhenTheServerIsSilent() throws IOException {
-        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket silent = new ServerSocket(Ports.take(), 0, InetAddress.getLoopbackAddress())) {
             final Cli.Result result =
                     Cli.run("get", "k", "--dial-timeout=300ms", "--target=" + HOST + ":" + silent.getLocalPort());
 
@@ -104,7 +105,7 @@ class TransportChoiceTest {
 
     /** Forwards connections to a node, and tells their protocol by the first byte of the preface. */
     private static final class Relay implements AutoCloseable {
-        private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        private final ServerSocket server = new ServerSocket(Ports.take(), 0, InetAddress.getLoopbackAddress());
         private final Set<String> protocols = new CopyOnWriteArraySet<>();
 
         Relay(final int port, final boolean hasDirect) throws IOException {

@@ -2,7 +2,6 @@ package io.quorate.load.cli.restore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.internal.net.FreePorts;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerEntry;
@@ -10,6 +9,7 @@ import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.grpc.GrpcNodeServer;
@@ -38,7 +38,7 @@ final class MemoryCluster implements AutoCloseable {
             final UnaryOperator<GrpcNodeServerOptions.Builder> serving)
             throws IOException {
         this.serving = serving;
-        final List<NodeDescriptor> members = FreePorts.find("127.0.0.1", count).stream()
+        final List<NodeDescriptor> members = Ports.take(count).stream()
                 .map(port -> NodeDescriptor.of("127.0.0.1:" + port))
                 .toList();
         for (final NodeDescriptor member : members) {

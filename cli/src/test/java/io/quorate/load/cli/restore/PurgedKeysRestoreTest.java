@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.AtomicFate;
 import io.quorate.AtomicKeys;
 import io.quorate.QuorateClient;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.node.PeerEntry;
@@ -16,6 +15,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.server.NodeServer;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.RestoreCalls;
@@ -64,9 +64,8 @@ class PurgedKeysRestoreTest {
     }
 
     private List<NodeServer> start(final String name, final int count) throws Exception {
-        final List<String> members = FreePorts.find("127.0.0.1", count).stream()
-                .map(port -> "127.0.0.1:" + port)
-                .toList();
+        final List<String> members =
+                Ports.take(count).stream().map(port -> "127.0.0.1:" + port).toList();
         final List<NodeServer> nodes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             nodes.add(NodeServer.builder()

@@ -1,5 +1,6 @@
 package io.quorate.transport.redis;
 
+import io.quorate.testkit.internal.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,7 +18,7 @@ final class ScriptedServer implements AutoCloseable {
     private static final String INFO =
             "redis_version:7.0.0\r\nrole:master\r\naof_enabled:1\r\nmaxmemory:0\r\nrun_id:" + "a".repeat(40) + "\r\n";
 
-    private final ServerSocket socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+    private final ServerSocket socket = new ServerSocket(Ports.take(), 5, InetAddress.getLoopbackAddress());
     private final String error;
 
     ScriptedServer(final String error) throws IOException {

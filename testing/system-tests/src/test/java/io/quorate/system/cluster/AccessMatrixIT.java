@@ -22,7 +22,6 @@ import io.grpc.stub.MetadataUtils;
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.proto.kvstore.GetRequest;
@@ -33,6 +32,7 @@ import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.proto.v1.ScanRequest;
 import io.quorate.system.NodeTransport;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.grpc.GrpcTls;
@@ -231,7 +231,7 @@ class AccessMatrixIT {
 
     private Program start(final String name, final @Nullable TestCertificate certificate, final String... options)
             throws IOException {
-        final String address = HOST + ":" + FreePorts.find(HOST, 1).get(0);
+        final String address = HOST + ":" + Ports.take();
         final List<String> args = new ArrayList<>(List.of("node", "--listen=" + address));
         if (certificate != null) {
             args.add("--tls-cert=" + certificate.certificate());

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Program;
 import io.quorate.node.NodeConfig;
 import io.quorate.system.NodeTransport;
 import io.quorate.system.NumberedKeys;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.validation.KeyValuePolicy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ class AttackIT {
     @ParameterizedTest
     @MethodSource("attacks")
     void shouldServeOthersWhenANodeIsAttacked(final List<Attack> attacks) throws Exception {
-        final int port = FreePorts.find(HOST, 1).get(0);
+        final int port = Ports.take();
         final Map<String, String> small = Map.of("JAVA_TOOL_OPTIONS", "-Xmx128m");
         final ExecutorService threads = Executors.newCachedThreadPool();
         final List<QuorateClient> others = new ArrayList<>();

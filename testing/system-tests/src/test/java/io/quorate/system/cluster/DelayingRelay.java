@@ -3,6 +3,7 @@ package io.quorate.system.cluster;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -49,7 +50,7 @@ final class DelayingRelay implements Transport {
     @Override
     public ReplicaConnection open(final NodeDescriptor node, final ReplicaListener listener) {
         try {
-            final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+            final ServerSocket server = new ServerSocket(Ports.take(), 0, InetAddress.getLoopbackAddress());
             listeners.add(server);
             threads.submit(() -> {
                 while (true) {

@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.QuorateClient;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -142,7 +142,7 @@ class FailingDiskIT {
 
     @Test
     void shouldVoteWithoutItsPeersWhenTheOperatorAcceptsTheLoss() throws Exception {
-        final String address = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        final String address = Ports.address();
         try (Program node = Program.start(
                 temp,
                 "node",

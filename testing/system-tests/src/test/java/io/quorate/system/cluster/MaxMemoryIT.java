@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.error.OverloadedException;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -28,7 +28,7 @@ class MaxMemoryIT {
 
     @Test
     void shouldSayFullAndServeOnWhenItsHeapIsAsAdvised() throws Exception {
-        final String address = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        final String address = Ports.address();
         final Cli.Result refused;
         try (Program node = start(address, "-Xmx64m")) {
             refused = node.end(60);

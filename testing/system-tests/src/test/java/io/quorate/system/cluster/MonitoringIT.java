@@ -7,12 +7,12 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.exporter.httpserver.HTTPServer;
 import io.quorate.QuorateClient;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.Json;
 import io.quorate.micrometer.QuorateMetrics;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.Project;
 import io.quorate.testkit.internal.Jvm;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.testkit.server.Installed;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -90,8 +90,7 @@ class MonitoringIT {
                             .replaceAll(
                                     "(?m)^\\S+_buckets_total non-histogram metrics should not have \"le\" label\\n",
                                     ""));
-            final String prometheus =
-                    "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+            final String prometheus = Ports.address();
             final Process server = startPrometheus(prometheus, scraped, "127.0.0.1:" + clients.getPort());
             try {
                 assertPanelsFill(prometheus, client);

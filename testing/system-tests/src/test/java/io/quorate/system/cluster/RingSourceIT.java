@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
@@ -14,6 +13,7 @@ import io.quorate.ring.RingState;
 import io.quorate.ringsource.RingSource;
 import io.quorate.ringsource.RingSources;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.ServerGroup;
 import java.nio.file.Files;
@@ -49,9 +49,8 @@ class RingSourceIT {
     }
 
     private void assertServes(final String ring) throws Exception {
-        final List<String> names = FreePorts.find("127.0.0.1", 3).stream()
-                .map(port -> "127.0.0.1:" + port)
-                .toList();
+        final List<String> names =
+                Ports.take(3).stream().map(port -> "127.0.0.1:" + port).toList();
         final List<Program> nodes = new ArrayList<>();
         try {
             for (final String name : names) {
@@ -97,9 +96,8 @@ class RingSourceIT {
     @Test
     void shouldChangeNothingWhenAChangeIsDryRunOrRolledBack() throws Exception {
         final String ring = "file:" + temp.resolve("ring.json");
-        final List<String> names = FreePorts.find("127.0.0.1", 3).stream()
-                .map(port -> "127.0.0.1:" + port)
-                .toList();
+        final List<String> names =
+                Ports.take(3).stream().map(port -> "127.0.0.1:" + port).toList();
         Cli.run("cluster", "init", "--ring", ring, "--members", String.join(",", names), "--zones=a,b,b");
         try (RingSource source = RingSources.open(ring)) {
             final RingState first = source.read();
@@ -128,7 +126,7 @@ class RingSourceIT {
 
     @Test
     void shouldStopANodeThatWaitsForItsRing() throws Exception {
-        final String name = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        final String name = Ports.address();
         try (Program node =
                 Program.start(temp, "node", "--ring", "file:" + temp.resolve("none.json"), "--listen", name)) {
             node.awaitErr("waiting: ");
@@ -152,7 +150,7 @@ class RingSourceIT {
     void shouldChangeNothingWhenTheSourceHasGoneBackOrAMemberIsMisspelt() throws Exception {
         final Path file = temp.resolve("ring.json");
         final String ring = "file:" + file;
-        final int port = FreePorts.find("127.0.0.1", 1).get(0);
+        final int port = Ports.take();
         final String name = "127.0.0.1:" + port;
         cluster("init", ring, "--members", name, "--epoch=5");
         try (Program node = Program.start(temp, "node", "--ring", ring, "--listen", name)) {

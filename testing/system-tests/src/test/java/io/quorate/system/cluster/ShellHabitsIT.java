@@ -9,12 +9,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,9 @@ class ShellHabitsIT {
 
     @Test
     void shouldAnswerInALineWhenAUserAsksWhatIsStored() throws Exception {
-        final String[] command = {"up", "--data=" + temp.resolve("data"), "--port=" + NodeProcesses.freePortsInARow()};
+        final String[] command = {
+            "up", "--data=" + temp.resolve("data"), "--port=" + Ports.takeRange(NodeProcesses.COUNT)
+        };
         try (Program up = Program.start(temp, command)) {
             url = up.awaitOut("export QUORATE_TARGET=(\\S+)").group(1) + "?timeout=30s&dial-timeout=30s";
             assertHas(Cli.run(command).err(), "choose other ports with --port");
@@ -161,7 +163,7 @@ class ShellHabitsIT {
 
     @Test
     void shouldBeUsableWhenALoneNodesAdviceIsFollowed() throws Exception {
-        final String address = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        final String address = Ports.address();
         url = "quorate://" + address + "?timeout=30s&dial-timeout=30s";
         try (Program lone = Program.start(temp, "node", "--listen=" + address)) {
             lone.awaitErr("this node is alone.*add --replication-factor 1");

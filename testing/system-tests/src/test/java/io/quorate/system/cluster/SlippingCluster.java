@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.ringsource.FileRingSource;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.condition.OS;
 
 /** Node processes that can be started on any folder and with any options. Nodes have numbers from 0. */
 final class SlippingCluster implements AutoCloseable {
@@ -46,12 +45,8 @@ final class SlippingCluster implements AutoCloseable {
     SlippingCluster(final Path folder, final Members members) throws IOException {
         this.folder = folder;
         this.members = members;
-        // On the usual address, any connection of the machine could take a port while its node is down.
-        final String host = OS.LINUX.isCurrentOs()
-                ? "127.0.2." + (1 + ProcessHandle.current().pid() % 250)
-                : "127.0.0.1";
-        this.names = FreePorts.find(host, members == Members.RING ? 4 : 3).stream()
-                .map(port -> host + ':' + port)
+        this.names = Ports.take(members == Members.RING ? 4 : 3).stream()
+                .map(port -> "127.0.0.1:" + port)
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +100,8 @@ final class UndoIT {
 
     @Test
     void shouldFreeAFullClusterWhenPrefixesAreDeleted() throws Exception {
-        try (Program up = Program.start(temp, "up", "--max-memory=4MiB", "--port=" + NodeProcesses.freePortsInARow())) {
+        try (Program up =
+                Program.start(temp, "up", "--max-memory=4MiB", "--port=" + Ports.takeRange(NodeProcesses.COUNT))) {
             url = up.awaitOut("export QUORATE_TARGET=(\\S+)").group(1) + PATIENT;
             try (QuorateClient client = QuorateClient.connect(url.replace("?timeout=30s", "?timeout=5s"));
                     Lease lease = client.atomic()

@@ -11,6 +11,7 @@ import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -97,7 +98,7 @@ class UrlIT {
     void shouldWaitForTheFirstNodeWhenRingWaitsAndHasAUrl() throws Exception {
         final String address;
         final CompletableFuture<Cli.Result> ring;
-        try (ServerSocket early = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket early = new ServerSocket(Ports.take(), 8, InetAddress.getLoopbackAddress())) {
             address = "127.0.0.1:" + early.getLocalPort();
             ring = CompletableFuture.supplyAsync(() ->
                     Cli.run("ring", "--target=quorate://" + address + "?dial-timeout=1s", "--wait-healthy", "2m"));
@@ -133,7 +134,7 @@ class UrlIT {
     @ParameterizedTest
     @ValueSource(strings = {"quorate", "quorate+grpc", "quorate+redis"})
     void shouldLetTheTransportDialLongerWhenOnlyTheClientHasADialTimeout(final String scheme) throws Exception {
-        try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket silent = new ServerSocket(Ports.take(), 8, InetAddress.getLoopbackAddress())) {
             final String url = scheme + "://127.0.0.1:" + silent.getLocalPort() + "?dial-timeout=5500ms";
             final long startNs = System.nanoTime();
 

@@ -11,6 +11,7 @@ import io.quorate.load.cli.Cli;
 import io.quorate.metrics.ClientListener;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.Transport;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.internal.LentLoop;
@@ -31,7 +32,7 @@ class UrlTransportTest {
     private final ServerSocket silent;
 
     UrlTransportTest() throws IOException {
-        silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+        silent = new ServerSocket(Ports.take(), 8, InetAddress.getLoopbackAddress());
     }
 
     @AfterEach

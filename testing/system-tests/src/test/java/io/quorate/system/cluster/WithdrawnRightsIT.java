@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.error.QuorateException;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Program;
 import io.quorate.system.NodeTransport;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.grpc.GrpcTls;
@@ -40,7 +40,7 @@ class WithdrawnRightsIT {
         final byte[] hash = MessageDigest.getInstance("SHA-256").digest(TOKEN.getBytes(StandardCharsets.US_ASCII));
         final String granted = "orders write token=" + HexFormat.of().formatHex(hash);
         final Path rules = Files.writeString(temp.resolve("access"), granted);
-        final String address = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        final String address = Ports.address();
         try (Program node = Program.start(
                 temp,
                 "node",

@@ -3,13 +3,13 @@ package io.quorate.system.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.Json;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.project.KubernetesManifests;
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ class MeetIT {
     }
 
     private List<Program> start(final NodeProcesses nodes) throws IOException {
-        final String meet = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        final String meet = Ports.address();
         final List<String> args = KubernetesManifests.argsOf(KubernetesManifests.read("load.yaml", "Job"));
         assertTrue(args.contains("--shard=auto/" + SHARDS), args.toString());
         // A busy machine needs long for the first connection.

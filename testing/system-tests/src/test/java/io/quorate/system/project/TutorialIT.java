@@ -9,6 +9,7 @@ import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.Project;
 import io.quorate.testkit.internal.Jvm;
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ class TutorialIT {
 
     @Test
     void shouldSeeWhatThePageShowsWhenItsStepsAreFollowed() throws IOException, InterruptedException {
-        firstPort = NodeProcesses.freePortsInARow();
+        firstPort = Ports.takeRange(NodeProcesses.COUNT);
         final String page = PORT.matcher(Files.readString(Project.file("docs/tutorial.md")))
                 .replaceAll(port -> Integer.toString(firstPort + Integer.parseInt(port.group(1)) - 1));
         layOutProgram();

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.internal.files.BuildCommit;
 import io.quorate.internal.files.ReleaseNumber;
-import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.testkit.internal.Ports;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +27,7 @@ class CommitIT {
             commit = BuildCommit.of(jar.getManifest().getMainAttributes());
         }
         final String abbreviated = BuildCommit.abbreviated(commit);
-        final String address = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        final String address = Ports.address();
 
         try (Program node =
                 Program.start(temp, "node", "--listen=" + address, "--replication-factor=1", "--warmup=0s")) {

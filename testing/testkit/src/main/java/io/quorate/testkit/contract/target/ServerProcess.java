@@ -1,6 +1,8 @@
 package io.quorate.testkit.contract.target;
 
+import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -22,9 +24,6 @@ public final class ServerProcess implements TargetServer {
     private static final int DIAL_MS = 1_000;
     private static final long STOP_S = 10;
     private static final int MAX_LOG_CHARS = 4_000;
-
-    /** Below the ephemeral ports of Linux, macOS and Windows. */
-    private static final PortBlocks PORTS = new PortBlocks(10_000, 40, 250);
 
     private final int port;
     private final List<String> command;
@@ -70,7 +69,11 @@ public final class ServerProcess implements TargetServer {
      * @throws IOException if there is none
      */
     public static int freePort() throws IOException {
-        return PORTS.take();
+        try {
+            return Ports.take();
+        } catch (final UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 
     private Process launch() throws IOException {

@@ -1,4 +1,4 @@
-package io.quorate.testkit.contract.target;
+package io.quorate.testkit.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -39,6 +39,17 @@ class PortBlocksTest {
     void shouldGiveAnEphemeralPortWhenTheRangeIsUsedUp() throws IOException {
         try (PortBlocks blocks = new PortBlocks(FIRST, 0, 20)) {
             assertTrue(blocks.take() > 0);
+        }
+    }
+
+    @Test
+    void shouldBeginARangeAfterAServerWhenOneListensWithinIt() throws IOException {
+        try (PortBlocks blocks = new PortBlocks(FIRST, 100, 20);
+                ServerSocket server = new ServerSocket(blocks.take() + 2, 1, InetAddress.getLoopbackAddress())) {
+            final int start = blocks.takeRange(3);
+
+            assertTrue(start > server.getLocalPort());
+            assertTrue(blocks.take() >= start + 3);
         }
     }
 }

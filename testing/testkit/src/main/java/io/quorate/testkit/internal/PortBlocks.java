@@ -1,4 +1,4 @@
-package io.quorate.testkit.contract.target;
+package io.quorate.testkit.internal;
 
 import java.io.IOException;
 import java.net.BindException;
@@ -49,6 +49,22 @@ final class PortBlocks implements AutoCloseable {
         try (ServerSocket socket = listen(0)) {
             return socket.getLocalPort();
         }
+    }
+
+    /** The first of so many consecutive free ports. */
+    synchronized int takeRange(final int count) throws IOException {
+        int start = take();
+        int last = start;
+        while (last - start + 1 < count) {
+            if (next >= end) {
+                throw new BindException("no " + count + " consecutive ports are free from " + first + " to " + end
+                        + ": run fewer tests at a time");
+            }
+            final int port = take();
+            start = port == last + 1 ? start : port;
+            last = port;
+        }
+        return start;
     }
 
     private static ServerSocket listen(final int port) throws IOException {
