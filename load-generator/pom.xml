@@ -128,6 +128,22 @@
   </build>
 
   <profiles>
+    <!-- Only tests need this, and the program is built without them. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- The slow tests simulate and merge for minutes, for which the second compiler pays. -->
     <profile>
       <id>thorough</id>
