@@ -23,22 +23,19 @@ final class AccidentBugTest {
 
     @SuppressWarnings("ImmutableEnumChecker") // an edit is a record of constants
     enum Bug {
-        OWN_CLOCK_TRUSTED(in("PeerClocks", "versionMs <= admittedMs ||", "true ||")),
-        FLOOR_NOT_LOWERED(in("ClusterHistory", "PurgeLimits.min(purgedUpTo, limit)", "purgedUpTo")),
+        OWN_CLOCK_TRUSTED(9, in("PeerClocks", "versionMs <= admittedMs ||", "true ||")),
+        FLOOR_NOT_LOWERED(2, in("ClusterHistory", "PurgeLimits.min(purgedUpTo, limit)", "purgedUpTo")),
         OLD_FLOOR_STAYS_CONFIRMED(
+                26,
                 in("ClusterHistory", "PurgeLimits.min(confirmedFloor, 1)", "PurgeLimits.min(confirmedFloor, limit)")),
-        FOLDER_FROM_BEFORE_JOINS(in("SyncMachine", "!hasOldRecords || timer.hasWaitedForLoss()", "true")),
+        FOLDER_FROM_BEFORE_JOINS(14, in("SyncMachine", "!hasOldRecords || timer.hasWaitedForLoss()", "true")),
         NEWEST_VERSION_NOT_COPIED(150, in("ClockResetStep", "case COPY -> records;", "case COPY -> List.of();")),
-        SNAPSHOTS_NOT_NAMED(in("Advice", "answers.areComplete() && isOldCopy()", "false"));
+        SNAPSHOTS_NOT_NAMED(7, in("Advice", "answers.areComplete() && isOldCopy()", "false"));
 
         private final long firstSeed;
-        private final Edit edit;
+        final Edit edit;
 
-        Bug(final Edit edit) {
-            this(0, edit);
-        }
-
-        /** A rare bug names a seed that finds it. */
+        /** The simulation begins at a seed that finds the bug. */
         Bug(final long firstSeed, final Edit edit) {
             this.firstSeed = firstSeed;
             this.edit = edit;

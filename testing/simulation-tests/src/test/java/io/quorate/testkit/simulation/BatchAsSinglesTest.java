@@ -73,7 +73,11 @@ final class BatchAsSinglesTest {
     @Test
     void shouldActLikeSingleCallsWhenRepliesAreTheSame() {
         System.out.println("BatchAsSinglesTest: -Dquorate.seed=" + FIRST);
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        compareFrom(FIRST);
+    }
+
+    void compareFrom(final Long firstSeed) {
+        for (long seed = firstSeed; seed < firstSeed + SEEDS; seed++) {
             assertIterableEquals(
                     new Run(seed).story(BatchAsSinglesTest::singles),
                     new Run(seed).story(BatchAsSinglesTest::batch),

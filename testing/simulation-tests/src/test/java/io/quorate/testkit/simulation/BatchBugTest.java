@@ -21,43 +21,41 @@ final class BatchBugTest {
 
     private static final int MAX_SEEDS = 300;
 
-    private record Check(Class<?> test, String method) {}
-
-    private static final Check SIMULATION = new Check(BatchBugTest.class, "simulate");
-    private static final Check AS_SINGLES =
-            new Check(BatchAsSinglesTest.class, "shouldActLikeSingleCallsWhenRepliesAreTheSame");
+    private record Check(Class<?> test, String method, List<Long> arguments) {}
 
     @SuppressWarnings("ImmutableEnumChecker") // both fields are records of constants
     enum Bug {
-        WRITERS_NOT_COMPARED(AS_SINGLES, in("Agreement", "&& reply.writerId() == writerId(key)", "")),
-        TIMESTAMPS_NOT_COMPARED(SIMULATION, in("Agreement", "&& reply.timestamp() == timestamp(key)", "")),
-        PREVIOUS_NOT_COMPARED(AS_SINGLES, in("Agreement", "(isGet || hasSamePrevious(key, reply))", "true")),
-        QUORUM_TOO_SMALL(SIMULATION, in("Agreement", "replicas, rules.required)", "replicas, rules.required - 1)")),
+        WRITERS_NOT_COMPARED(asSingles(11), in("Agreement", "&& reply.writerId() == writerId(key)", "")),
+        TIMESTAMPS_NOT_COMPARED(simulation(5), in("Agreement", "&& reply.timestamp() == timestamp(key)", "")),
+        PREVIOUS_NOT_COMPARED(asSingles(25), in("Agreement", "(isGet || hasSamePrevious(key, reply))", "true")),
+        QUORUM_TOO_SMALL(simulation(5), in("Agreement", "replicas, rules.required)", "replicas, rules.required - 1)")),
         GET_NOT_CONFIRMED(
-                SIMULATION, in("Agreement", "(!isGet || rules.needsNoWriteBack(", "(true || rules.needsNoWriteBack(")),
+                simulation(0),
+                in("Agreement", "(!isGet || rules.needsNoWriteBack(", "(true || rules.needsNoWriteBack(")),
         VERSION_VOTES_WITHOUT_VALUE(
-                SIMULATION, in("Agreement", "(hasValue(key) || result(key) != ReplicaReply.VALUE)", "true")),
-        VOTES_OF_THE_LAST_CHUNK(SIMULATION, in("Agreement", "Arrays.fill(ints, 0, keyCount * INTS, 0);", "")),
-        VALUE_OF_ANOTHER_KEY(SIMULATION, in("Agreement", "VALUE_OFFSET] = offset;", "VALUE_OFFSET] = 0;")),
-        RESULT_FOR_ANOTHER_KEY(SIMULATION, in("Batch", "new Item(first + position)", "new Item(position)")),
-        FOREIGN_STORE_VOTES(AS_SINGLES, in("ChunkSlot", "(isStoreChecked || node.isItsStore(high, low))", "true")),
+                simulation(22), in("Agreement", "(hasValue(key) || result(key) != ReplicaReply.VALUE)", "true")),
+        VOTES_OF_THE_LAST_CHUNK(simulation(1), in("Agreement", "Arrays.fill(ints, 0, keyCount * INTS, 0);", "")),
+        VALUE_OF_ANOTHER_KEY(simulation(1), in("Agreement", "VALUE_OFFSET] = offset;", "VALUE_OFFSET] = 0;")),
+        RESULT_FOR_ANOTHER_KEY(simulation(0), in("Batch", "new Item(first + position)", "new Item(position)")),
+        FOREIGN_STORE_VOTES(asSingles(4), in("ChunkSlot", "(isStoreChecked || node.isItsStore(high, low))", "true")),
         ONE_STORE_VOTES_TWICE(
                 script("shouldGiveOneVoteWhenTwoMembersHaveOneStore"), in("ChunkSends", "!isKnown(high, low)", "true")),
         MOVING_KEY_ASKS_NEW_MEMBERS_ALONE(
-                SIMULATION, in("ChunkSlot", "keys.ring().formerReplicas(keys.ringSlot(key)) == 0", "true")),
-        WRITES_SHARE_A_VERSION(SIMULATION, in("ChunkKeys", "key == 0 ? first : clock.next(0)", "first")),
+                simulation(12), in("ChunkSlot", "keys.ring().formerReplicas(keys.ringSlot(key)) == 0", "true")),
+        WRITES_SHARE_A_VERSION(simulation(0), in("ChunkKeys", "key == 0 ? first : clock.next(0)", "first")),
         HAND_OVER_CHANGES_THE_VERSION(
-                AS_SINGLES,
+                asSingles(0),
                 in("HandOver", "slot.request().requestId(sends.requestId(key));", "setup.stamp(slot.state(), 0, 0);")),
         HAND_OVER_TAKES_NEW_ROSTERS(
                 script("shouldCountNoOldAckWhenARosterChangesBeforeTheHandOver"),
                 in("HandOver", "sends.rosters()", "null")),
-        HAND_OVER_FORGETS_A_DOUBT(AS_SINGLES, in("HandOver", "peer.fate,", "ReplicaListener.NOT_SENT,")),
-        UNLIKE_FAILURES_SHARE_A_RECORD(AS_SINGLES, in("ChunkSends", "peer.fate == fate && peer.code == code", "true")),
-        LATE_DIFFERENCE_NOT_REPAIRED(AS_SINGLES, in("ChunkSlot", "(isLate && !keys.areGets())", "isLate")),
-        LOST_QUORUM_NOT_NOTICED(AS_SINGLES, in("ChunkSlot", "&& agreement.isPossibleAmong(others)", "")),
-        LOST_VALUE_NOT_FETCHED(AS_SINGLES, in("ChunkSlot", "&& keys.valueReplica(key) != replica", "")),
-        SILENCE_NOT_HANDED_OVER(AS_SINGLES, in("ChunkSlot", "isDue && answer.isUndecided(key)", "false")),
+        HAND_OVER_FORGETS_A_DOUBT(asSingles(16), in("HandOver", "peer.fate,", "ReplicaListener.NOT_SENT,")),
+        UNLIKE_FAILURES_SHARE_A_RECORD(
+                asSingles(30), in("ChunkSends", "peer.fate == fate && peer.code == code", "true")),
+        LATE_DIFFERENCE_NOT_REPAIRED(asSingles(1), in("ChunkSlot", "(isLate && !keys.areGets())", "isLate")),
+        LOST_QUORUM_NOT_NOTICED(asSingles(16), in("ChunkSlot", "&& agreement.isPossibleAmong(others)", "")),
+        LOST_VALUE_NOT_FETCHED(asSingles(192), in("ChunkSlot", "&& keys.valueReplica(key) != replica", "")),
+        SILENCE_NOT_HANDED_OVER(asSingles(2), in("ChunkSlot", "isDue && answer.isUndecided(key)", "false")),
         HEALTHY_REPLICA_NOT_RETRIED(
                 script("shouldRetrySoonWhenAHealthyReplicaIsOverloaded"),
                 in("ChunkSlot", "code == ReplicaListener.CODE_NO_VOTE || node.isUnhealthy()", "true")),
@@ -78,7 +76,7 @@ final class BatchBugTest {
                 in("Shards", "place < slot.weight", "place < 1"));
 
         private final Check check;
-        private final Edit edit;
+        final Edit edit;
 
         Bug(final Check check, final Edit edit) {
             this.check = check;
@@ -86,7 +84,16 @@ final class BatchBugTest {
         }
 
         private static Check script(final String method) {
-            return new Check(BatchScriptsTest.class, method);
+            return new Check(BatchScriptsTest.class, method, List.of());
+        }
+
+        /** The search begins at a seed that finds the bug. */
+        private static Check simulation(final long firstSeed) {
+            return new Check(BatchBugTest.class, "simulate", List.of(firstSeed));
+        }
+
+        private static Check asSingles(final long firstSeed) {
+            return new Check(BatchAsSinglesTest.class, "compareFrom", List.of(firstSeed));
         }
     }
 
@@ -94,7 +101,8 @@ final class BatchBugTest {
     @EnumSource(Bug.class)
     void shouldCatchItWhenABugIsPlanted(final Bug bug, @TempDir final Path classes) throws Exception {
         try (URLClassLoader planted = PlantedSource.load(List.of(bug.edit), classes)) {
-            final String found = PlantedSource.failureOf(planted, bug.check.test, bug.check.method);
+            final String found =
+                    PlantedSource.failureOf(planted, bug.check.test, bug.check.method, bug.check.arguments.toArray());
 
             assertNotNull(found, "nothing has caught it");
             System.out.println(bug + ": " + found.lines().findFirst().orElseThrow());
@@ -102,8 +110,8 @@ final class BatchBugTest {
     }
 
     /** Runs on the planted classes. The simulation throws if a key is decided twice, or late. */
-    void simulate() {
-        for (long seed = 0; seed < MAX_SEEDS; seed++) {
+    void simulate(final Long firstSeed) {
+        for (long seed = firstSeed; seed < firstSeed + MAX_SEEDS; seed++) {
             try {
                 assertEquals(
                         List.of(),

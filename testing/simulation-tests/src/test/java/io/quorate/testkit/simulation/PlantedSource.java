@@ -42,7 +42,7 @@ final class PlantedSource {
     }
 
     static URLClassLoader load(final List<Edit> edits, final Path classes) throws IOException {
-        compile(edits, classes);
+        compile(edited(edits), classes);
         return new PlantedLoader(classes);
     }
 
@@ -66,7 +66,8 @@ final class PlantedSource {
         }
     }
 
-    private static void compile(final List<Edit> edits, final Path classes) throws IOException {
+    /** The edited sources, by class. Fails unless each piece stands exactly once. */
+    static Map<String, String> edited(final List<Edit> edits) throws IOException {
         final Map<String, String> sources = new TreeMap<>();
         for (final Edit edit : edits) {
             final String source =
@@ -80,6 +81,10 @@ final class PlantedSource {
             assertEquals(1, piece.results().count(), () -> "the source has changed; adapt " + edit);
             sources.put(edit.className(), piece.replaceFirst(Matcher.quoteReplacement(edit.replacement())));
         }
+        return sources;
+    }
+
+    private static void compile(final Map<String, String> sources, final Path classes) throws IOException {
         final List<String> arguments = new ArrayList<>(List.of(
                 "-proc:none", "-implicit:none", "-encoding", "UTF-8", "-d", classes.toString(), "-cp", CLASS_PATH));
         for (final Map.Entry<String, String> source : sources.entrySet()) {

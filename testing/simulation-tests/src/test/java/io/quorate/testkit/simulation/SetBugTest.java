@@ -21,24 +21,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class SetBugTest {
 
     private static final int MAX_SEEDS = 300;
-    private static final String SIMULATION = "simulate";
 
     @SuppressWarnings("ImmutableEnumChecker") // its list cannot be changed
     enum Bug {
         STATE_IMPLIES_NO_PROMISE(
-                SIMULATION,
-                in("AtomicExchange", "answer.setHeld(ReplicaReply.STORED, stateTimestamp, stateBallot);", "")),
+                0, in("AtomicExchange", "answer.setHeld(ReplicaReply.STORED, stateTimestamp, stateBallot);", "")),
         IMMEDIATE_SET_PASSES_A_HIGHER_STATE(
                 "shouldWinWhenAFinishedWriteCameFromAClockThatIsAhead",
                 in("AtomicExchange", "!isOrderedSet(written)", "!isShortSet")),
         SET_PASSES_A_PROMISE(
-                SIMULATION,
+                18,
                 in(
                         "AtomicExchange",
                         "if (kind != ReplicaRequest.READ_PAIR && !isOrderedSet(written))",
                         "if (isOrderedSet(written)) { answer.setHeld(ReplicaReply.STORED, 0, 0); } else if (kind != ReplicaRequest.READ_PAIR)")),
-        LINEAGE_CLAIMS_TO_KNOW_THE_PAST(
-                SIMULATION, in("Envelope", "FLOOR_AT, entry.version().timestamp()", "FLOOR_AT, 0L")),
+        LINEAGE_CLAIMS_TO_KNOW_THE_PAST(0, in("Envelope", "FLOOR_AT, entry.version().timestamp()", "FLOOR_AT, 0L")),
         OLDER_MEMBER_IGNORED(
                 "shouldPrepareWhenOneMemberIsOlder",
                 in("PhaseStart", "|| !current.allHave(NodeFeature.SHORT_SETS)", "")),
@@ -90,9 +87,20 @@ final class SetBugTest {
                 in("Proposer", "proposal.hasAttemptAbove(version)", "false"));
 
         private final String check;
-        private final List<Edit> edits;
+        private final List<Long> arguments;
+        final List<Edit> edits;
 
-        Bug(final String check, final Edit... edits) {
+        /** The simulation begins at a seed that finds the bug. */
+        Bug(final long firstSeed, final Edit... edits) {
+            this("simulate", List.of(firstSeed), edits);
+        }
+
+        Bug(final String script, final Edit... edits) {
+            this(script, List.of(), edits);
+        }
+
+        Bug(final String check, final List<Long> arguments, final Edit... edits) {
+            this.arguments = arguments;
             this.check = check;
             this.edits = List.of(edits);
         }
@@ -107,7 +115,7 @@ final class SetBugTest {
                 .findFirst()
                 .orElseThrow();
         try (URLClassLoader planted = PlantedSource.load(bug.edits, classes)) {
-            final String found = PlantedSource.failureOf(planted, test, bug.check);
+            final String found = PlantedSource.failureOf(planted, test, bug.check, bug.arguments.toArray());
 
             assertNotNull(found, "nothing has caught " + bug);
             System.out.println(bug + ": " + found.lines().findFirst().orElseThrow());
@@ -115,8 +123,8 @@ final class SetBugTest {
     }
 
     /** Runs on the planted classes. */
-    void simulate() {
-        for (long seed = 0; seed < MAX_SEEDS; seed++) {
+    void simulate(final Long firstSeed) {
+        for (long seed = firstSeed; seed < firstSeed + MAX_SEEDS; seed++) {
             assertEquals(List.of(), AtomicSimulation.runWithSets(seed).violations(), "seed " + seed);
         }
     }
