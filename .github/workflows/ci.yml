@@ -21,15 +21,15 @@ permissions:
 
 jobs:
   gate:
-    if: github.event_name == 'push' || github.event_name == 'pull_request' || inputs.extent == 'gate'
+    if: (github.event_name == 'push' && github.ref_type == 'branch') || github.event_name == 'pull_request' || inputs.extent == 'gate'
     uses: ./.github/workflows/script.yml
     with:
       name: gate
-      command: .ci/run
+      command: BASE=${{ github.event.pull_request.base.sha }} .ci/run
 
   release:
     if: github.event_name == 'push' && github.ref_type == 'tag'
-    needs: gate
+    needs: full
     uses: ./.github/workflows/script.yml
     with:
       name: release
@@ -37,11 +37,11 @@ jobs:
       keep: target/published
 
   full:
-    if: github.event.schedule == '17 1 * * *' || inputs.extent == 'full'
+    if: github.event.schedule == '17 1 * * *' || (github.event_name == 'push' && github.ref_type == 'tag') || inputs.extent == 'full'
     strategy:
       fail-fast: false
       matrix:
-        stage: [quick, timed, loops, allocation, tests, upgrades, races, compatibility, spring, packaging, publishing, lint]
+        stage: [quick, timed, loops, allocation, tests, grpc, upgrades, races, compatibility, spring, packaging, publishing, lint]
     uses: ./.github/workflows/script.yml
     with:
       name: ${{ matrix.stage }}

@@ -116,4 +116,10 @@ class CiTest {
         assertTrue(sources.stream().anyMatch(source -> source.endsWith("ChangingClusterIT.java")));
         assertEquals(List.of(), leftOut);
     }
+
+    @Test
+    void shouldNeedEveryStageOfFullWhenATagIsReleased() throws IOException {
+        assertEquals(List.of("full"), wordsIn(WORKFLOW, "  release:\\n.*\\n    needs: (.*)"));
+        assertTrue(wordsIn(WORKFLOW, "  full:\\n    if: (.*)").contains("'tag')"));
+    }
 }
