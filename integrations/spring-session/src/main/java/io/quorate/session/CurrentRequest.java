@@ -54,7 +54,7 @@ final class CurrentRequest {
     }
 
     /** Apart, so that the outer class links without servlets. */
-    private static final class Web {
+    static final class Web {
         static Optional<String> sessionId() {
             try {
                 return request().map(request -> request.getSession(false)).map(HttpSession::getId);
@@ -71,7 +71,7 @@ final class CurrentRequest {
                     .orElse(true);
         }
 
-        private static Optional<HttpServletRequest> request() {
+        static Optional<HttpServletRequest> request() {
             if (FILTERED.get() != null) {
                 return Optional.of((HttpServletRequest) FILTERED.get());
             }

@@ -117,6 +117,14 @@ final class IgnoredSettings implements SmartInitializingSingleton {
                     "the bean {} hears of no logout or timeout, so maximumSessions can lock users out: remove it, and Quorate's SessionRegistry takes its place",
                     name);
         }
+        if (has(SECURITY + "oauth2.server.authorization.client.RegisteredClientRepository")
+                && !context.containsBean("quorateSessionRegistry")) {
+            for (final String name : namesOf(SESSION + "security.SpringSessionBackedSessionRegistry")) {
+                LOG.warn(
+                        "the bean {} makes Spring Authorization Server refuse OpenID logouts: remove it, and Quorate's SessionRegistry takes its place",
+                        name);
+            }
+        }
     }
 
     private void checkListeners() {

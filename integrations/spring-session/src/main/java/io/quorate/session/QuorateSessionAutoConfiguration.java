@@ -26,7 +26,6 @@ import org.springframework.security.core.session.SessionRegistry;
 import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.config.annotation.web.http.SpringHttpSessionConfiguration;
-import org.springframework.session.security.SpringSessionBackedSessionRegistry;
 import org.springframework.session.security.web.authentication.SpringSessionRememberMeServices;
 import org.springframework.session.web.http.CookieSerializer;
 import org.springframework.session.web.http.DefaultCookieSerializer;
@@ -87,7 +86,7 @@ public class QuorateSessionAutoConfiguration {
         @Fallback
         @ConditionalOnMissingBean
         SessionRegistry quorateSessionRegistry(final QuorateSessionRepository sessions) {
-            return new SpringSessionBackedSessionRegistry<>(sessions);
+            return new QuorateSessionRegistry(sessions);
         }
     }
 

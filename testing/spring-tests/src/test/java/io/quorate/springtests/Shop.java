@@ -40,6 +40,11 @@ public class Shop {
 
     static final AtomicInteger ENDED_CARTS = new AtomicInteger();
 
+    /** Of Boot 3 and 4. Each start would generate an RSA key. */
+    private static final String KEYS_OF_OPENID =
+            "org.springframework.boot.autoconfigure.security.oauth2.server.servlet.OAuth2AuthorizationServerJwtAutoConfiguration,"
+                    + "org.springframework.boot.security.oauth2.server.authorization.autoconfigure.servlet.OAuth2AuthorizationServerJwtAutoConfiguration";
+
     public static void main(final String[] arguments) {
         start(arguments);
     }
@@ -61,7 +66,7 @@ public class Shop {
                         "server.servlet.session.tracking-modes=cookie",
                         "quorate.url=quorate+embedded://",
                         "quorate.timeout=30s",
-                        "spring.autoconfigure.exclude=" + REDIS_OF_BOOT_3,
+                        "spring.autoconfigure.exclude=" + REDIS_OF_BOOT_3 + "," + KEYS_OF_OPENID,
                         "quorate.connect-in-background=false",
                         "quorate.dial-timeout=30s",
                         "management.endpoints.web.exposure.include=sessions,metrics");

@@ -5,7 +5,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 
 /** A user with a cookie. */
 final class Visitor {
@@ -24,8 +26,25 @@ final class Visitor {
     /** Takes a path, perhaps after a method. Returns the page, the path of a redirect, or else the status. */
     String ask(final int port, final String line) {
         final String[] parts = (line.startsWith("/") ? "GET " + line : line).split(" ", 2);
-        final HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + parts[1]))
-                .method(parts[0], HttpRequest.BodyPublishers.noBody())
+        return send(port, parts[1], HttpRequest.newBuilder().method(parts[0], HttpRequest.BodyPublishers.noBody()));
+    }
+
+    /** Posts a form. Returns the same as {@link #ask}. */
+    String submit(final int port, final String path, final String form) {
+        return send(
+                port,
+                path,
+                HttpRequest.newBuilder()
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .POST(HttpRequest.BodyPublishers.ofString(form)));
+    }
+
+    String sessionId() {
+        return new String(Base64.getDecoder().decode(cookie.split("=", 2)[1]), StandardCharsets.UTF_8);
+    }
+
+    private String send(final int port, final String path, final HttpRequest.Builder builder) {
+        final HttpRequest request = builder.uri(URI.create("http://127.0.0.1:" + port + path))
                 .header("Cookie", cookie)
                 .timeout(Duration.ofMinutes(1))
                 .build();
