@@ -93,7 +93,7 @@ public final class SpaceGuard {
                 servers,
                 (long) spaceOf(new Footprint(
                         1, (double) workload.keySize() + workload.valueSizes().max())),
-                workload.mix().changesPlainKeys() ? closedLoop : 0);
+                workload.mix().changesPlainKeys() ? (long) spaceOf(Footprint.ofBurst(workload, closedLoop)) : 0);
     }
 
     private static double spaceOf(final Footprint data) {

@@ -50,8 +50,8 @@ public final class SpaceWatch implements AutoCloseable {
     private boolean isGrowing;
     private boolean hasWarned;
 
-    private SpaceWatch(final Supplier<List<ServerSpace>> reader, final long bytesPerWrite, final int writesAtOnce) {
-        this.burstBytes = bytesPerWrite * writesAtOnce;
+    private SpaceWatch(final Supplier<List<ServerSpace>> reader, final long bytesPerWrite, final long burstBytes) {
+        this.burstBytes = burstBytes;
         this.reader = reader;
         this.bytesPerWrite = bytesPerWrite;
     }
@@ -65,8 +65,8 @@ public final class SpaceWatch implements AutoCloseable {
             final Supplier<List<ServerSpace>> reader,
             final List<ServerSpace> servers,
             final long bytesPerWrite,
-            final int writesAtOnce) {
-        final SpaceWatch watch = new SpaceWatch(reader, bytesPerWrite, writesAtOnce);
+            final long burstBytes) {
+        final SpaceWatch watch = new SpaceWatch(reader, bytesPerWrite, burstBytes);
         for (final ServerSpace server : servers) {
             if (server.keyCount() == 0) {
                 watch.unwatched.add(server.server());
@@ -155,10 +155,16 @@ public final class SpaceWatch implements AutoCloseable {
             if (hasGrown && free <= Math.min(first / MARGIN_SHARE, MAX_MARGIN_BYTES) + Math.max(step, burstBytes)) {
                 full.complete(String.format(
                         Locale.ROOT,
-                        "the load was stopped, because %s had only %,.1f of %,.1f MB left: make it smaller, %s",
+                        "the load was stopped, because %s had only %,.1f of %,.1f MB left%s: make it smaller, %s",
                         server.server(),
                         free / MEGABYTE,
                         first / MEGABYTE,
+                        burstBytes > Math.max(step, first / MARGIN_SHARE)
+                                ? String.format(
+                                        Locale.ROOT,
+                                        ", and the operations in flight may need %,.1f MB",
+                                        burstBytes / MEGABYTE)
+                                : "",
                         adviceOn(server)));
             }
         }

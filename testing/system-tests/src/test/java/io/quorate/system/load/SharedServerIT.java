@@ -144,6 +144,24 @@ class SharedServerIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"'lognormal:256,8192', 2000, true", "'list:256*999,500000*1', 2000, true", "500000, 20, false"})
+    void shouldRunAClosedLoopOnlyWhenItsValuesInFlightFit(final String sizes, final int keys, final boolean fits)
+            throws Exception {
+        assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
+        try (ServerProcess redis =
+                RedisServers.start(temp, "--maxmemory", "24mb", "--maxmemory-policy", "volatile-lru")) {
+            RedisServers.call(redis, "SET session mine EX 1000");
+            final Cli.Result result = load(
+                    "run --closed=64 --seed=1 --warmup=0s --duration=1s --timeout=20s --keys=" + keys + " --value-size="
+                            + sizes,
+                    "redis://" + redis.addresses().get(0));
+            assertEquals(fits ? ExitCode.OK : ExitCode.USAGE, result.exitCode(), result::toString);
+            assertEquals(!fits, result.err().contains("the operations in flight may need"), result::toString);
+            assertEquals("1", RedisServers.call(redis, "EXISTS session"));
+        }
+    }
+
     @Test
     void shouldLeaveEtcdWritableWhenOverwritesFillItsHistory() throws Exception {
         assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
