@@ -167,10 +167,21 @@
             </exclusion>
           </exclusions>
         </dependency>
-        <!-- For the examples in the docs. -->
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-spring-cache</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>io.quorate</groupId>
+              <artifactId>quorate-spring-boot-starter</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- For the examples in the docs, and the sessions and caches of releases. -->
         <dependency>
           <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot</artifactId>
+          <artifactId>spring-boot-autoconfigure</artifactId>
           <version>${spring-boot3.version}</version>
           <scope>test</scope>
           <exclusions>

@@ -13,11 +13,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.AtomicKeys;
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
+import io.quorate.session.QuorateSessionProperties;
 import io.quorate.session.QuorateSessionRepository;
 import io.quorate.shedlock.QuorateLockProvider;
 import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -26,8 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import org.springframework.beans.DirectFieldAccessor;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.session.Session;
 
 /** Uses what a release has written by {@link LocksAndSessionsWriter}, with today's code. */
@@ -74,22 +72,12 @@ final class LocksAndSessions {
         assertEquals(CustomSessionWriter.CART, session.getAttribute("cart"));
     }
 
-    /** The constructor that takes beans needs spring-boot-autoconfigure, which this module lacks. */
-    private static QuorateSessionRepository withCustomSerializer(final QuorateClient client)
-            throws ReflectiveOperationException {
-        final Method find = Class.forName("io.quorate.serializer.CustomSerializer")
-                .getMethod("in", BeanFactory.class, String.class, String.class);
-        find.setAccessible(true);
-        final QuorateSessionRepository sessions = LocksAndSessionsWriter.sessions(client);
-        new DirectFieldAccessor(sessions)
-                .setPropertyValue(
-                        "codec.serializer.custom",
-                        find.invoke(
-                                null,
-                                CustomSessionWriter.beans(),
-                                "springSessionConversionService",
-                                "springSessionDefaultRedisSerializer"));
-        return sessions;
+    private static QuorateSessionRepository withCustomSerializer(final QuorateClient client) {
+        return new QuorateSessionRepository(
+                client,
+                new QuorateSessionProperties("spring-session", List.of()),
+                LocksAndSessionsWriter.LIFETIME,
+                CustomSessionWriter.beans());
     }
 
     /** A client never changes a queue that it cannot read. So joining it shows that the format is understood. */

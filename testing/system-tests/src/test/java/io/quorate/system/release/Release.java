@@ -60,6 +60,16 @@ record Release(String name) {
         return sincePurgeFloors().contains(this);
     }
 
+    /** From release 6 on, which also brought clock resets, caches, the index of sessions and the texts of leases. */
+    static List<Release> sinceSets() {
+        final List<Release> all = all();
+        return all.subList(all.indexOf(new Release("5eec3532")), all.size());
+    }
+
+    boolean isSinceSets() {
+        return sinceSets().contains(this);
+    }
+
     Path jar() {
         return Path.of(System.getProperty(BUILT), name, "lib", "quorate.jar");
     }

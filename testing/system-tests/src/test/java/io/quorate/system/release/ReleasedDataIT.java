@@ -201,6 +201,30 @@ class ReleasedDataIT {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("io.quorate.system.release.Release#sinceSets")
+    void shouldTakeWritesAndRefuseAnOlderBackupWhenAReleaseHasResetTheClock(final Release release) throws Exception {
+        final Path reset = release.unpack(temp).resolve("reset");
+        final String member = Files.readString(reset.resolve("member.txt")).strip();
+        try (NodeServer node = onData(reset).advertise(member).start()) {
+            node.awaitReady(START_LIMIT);
+            try (QuorateClient client = connect("quorate://" + node.address())) {
+                assertEquals("ahead", client.get("plain").text());
+                client.put("plain", "today");
+                assertEquals("today", client.get("plain").text());
+                final AtomicValue value = client.atomic().get("atomic");
+                assertEquals("ahead", value.text());
+                assertTrue(client.atomic()
+                        .replace("atomic", "today", value.version())
+                        .applied());
+            }
+        }
+        final String refusal = Commands.expect(
+                        ExitCode.USAGE, "cluster restore --dry-run", reset.resolve("data"), reset.resolve("before"))
+                .err();
+        assertTrue(refusal.contains("is from before a 'quorate cluster reset-clock'"), refusal);
+    }
+
     /** The builder that {@code quorate node} fills in too. */
     private static NodeServerBuilder onData(final Path fixture) {
         return NodeServer.builder()
@@ -258,6 +282,9 @@ class ReleasedDataIT {
             final AtomicKeys keys = client.atomic();
             if (release.isSincePurgeFloors()) {
                 LocksAndSessions.checkCustomSession(client, recorded);
+            }
+            if (release.isSinceSets()) {
+                SetsAndCaches.check(client, recorded);
             }
             for (final String key : List.of("owner", "held-lease")) {
                 final AtomicValue value = keys.get(key);
