@@ -39,11 +39,16 @@ class RollingDeployTest {
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
         deployBeside(releases.get(releases.size() - 1).split(" ", -1)[0], folder, (old, today) -> {
-            final Visitor user = new Visitor();
-            assertEquals("none", user.ask(old, "/zone"));
-            assertEquals("Europe/Paris", user.ask(today, "/zone"));
-            assertEquals("Europe/Paris", user.ask(old, "/zone"));
+            shareZone(old, today);
+            shareIndex(old, today);
+            shareIndex(today, old);
         });
+    }
+
+    @Test
+    @Tag("old-releases")
+    void shouldShareSessionsAndLocksWhenOneInstanceIsOfReleaseFive(@TempDir final Path folder) throws Exception {
+        deployBeside("0575aace", folder, RollingDeployTest::shareZone);
     }
 
     @Test
@@ -106,6 +111,23 @@ class RollingDeployTest {
             }
         }
         checkOrigins(classLog, release);
+    }
+
+    private static void shareZone(final int old, final int today) {
+        final Visitor user = new Visitor();
+        assertEquals("none", user.ask(old, "/zone"));
+        assertEquals("Europe/Paris", user.ask(today, "/zone"));
+        assertEquals("Europe/Paris", user.ask(old, "/zone"));
+    }
+
+    private static void shareIndex(final int first, final int second) {
+        final String search = "/actuator/sessions?username=ada";
+        final Visitor user = new Visitor();
+        user.ask(first, "POST /login?username=ada");
+        final String found = new Visitor().ask(second, search);
+        assertTrue(found.contains("sha256-"), found);
+        user.ask(second, "POST /logout");
+        assertEquals("{\"sessions\":[]}", new Visitor().ask(first, search));
     }
 
     private static void share(final int first, final int second) {

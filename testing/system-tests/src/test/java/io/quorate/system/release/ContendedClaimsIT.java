@@ -78,11 +78,19 @@ class ContendedClaimsIT {
         compete(kind + "/mixed", CLAIMS, TODAY, 4, TODAY, 4);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "lease"})
+    @Tag("old-releases")
+    @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
+    void shouldLeaveNobodyInDoubtWhenRivalsRunReleaseSix(final String kind) throws Exception {
+        compete(kind + "/sixth", CLAIMS, TODAY, 6, TODAY, 6);
+    }
+
     @Test
     @Tag("old-releases")
     @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
-    void shouldServeOneAtATimeWhenWaitersOfThreeReleasesShareAQueue() throws Exception {
-        compete("queue", 600, 4, 5, TODAY);
+    void shouldServeOneAtATimeWhenWaitersOfFourReleasesShareAQueue() throws Exception {
+        compete("queue", 600, 4, 5, 6, TODAY);
 
         assertEquals(600, wins.get());
     }

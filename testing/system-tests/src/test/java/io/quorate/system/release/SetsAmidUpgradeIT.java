@@ -22,14 +22,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients of releases 4 and 5 increment a key that today's client sets, while the nodes are upgraded, and go back. */
+/** Clients of releases 4 to 6 increment a key that today's client sets, while the nodes are upgraded, and go back. */
 @Tag("slow")
 @Tag("old-releases")
 @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
@@ -43,6 +42,7 @@ final class SetsAmidUpgradeIT {
 
     private final Path today = Path.of(System.getProperty("quorate.jar"));
     private final Path fifth = Release.all().get(4).jar();
+    private final Path sixth = Release.all().get(5).jar();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Function<String, OptionalLong>> incrementers = new ArrayList<>();
     private final AtomicLong finishedSet = new AtomicLong();
@@ -53,17 +53,19 @@ final class SetsAmidUpgradeIT {
     private NodeProcesses nodes;
     private QuorateClient client;
 
-    @BeforeEach
+    @TempDir
+    private Path folder;
+
     @SuppressWarnings("unchecked") // that is what Incrementer implements
-    void start(@TempDir final Path folder) throws Exception {
+    private void start(final Path jar) throws Exception {
         nodes = NodeProcesses.ofReleases(folder);
         for (int number = 0; number < NodeProcesses.COUNT; number++) {
-            launch(number, fifth);
+            launch(number, jar);
         }
         nodes.awaitVotes();
         final String url = "quorate://" + nodes.target() + "?timeout=60s&dial-timeout=60s";
         client = QuorateClient.connect(url);
-        for (final Release release : Release.all().subList(3, 5)) {
+        for (final Release release : Release.all().subList(3, 6)) {
             incrementers.add(
                     (Function<String, OptionalLong>) ReleasedClient.load(release.jar(), Incrementer.class, url));
         }
@@ -81,6 +83,7 @@ final class SetsAmidUpgradeIT {
 
     @Test
     void shouldBuildOnNoReplacedValueWhenOlderClientsIncrement() throws Exception {
+        start(fifth);
         assertEquals(2, phasesOfASet());
 
         restartAll(today);
@@ -95,6 +98,18 @@ final class SetsAmidUpgradeIT {
         restartAll(fifth);
 
         System.out.println(sums + " increments beside sets succeeded, and " + doubts + " were in doubt");
+        assertTrue(sums.get() > doubts.get());
+    }
+
+    @Test
+    void shouldNeedNoFurtherStepWhenNodesOfReleaseSixAreUpgradedAndGoBack() throws Exception {
+        start(sixth);
+        assertTrue(Poll.withinSeconds(120, () -> phasesOfASet() == 1));
+
+        for (final Path jar : List.of(today, sixth)) {
+            restartAll(jar);
+            assertTrue(Poll.withinSeconds(120, () -> phasesOfASet() == 1));
+        }
         assertTrue(sums.get() > doubts.get());
     }
 
