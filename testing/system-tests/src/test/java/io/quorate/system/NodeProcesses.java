@@ -3,6 +3,7 @@ package io.quorate.system;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
@@ -106,14 +107,24 @@ public final class NodeProcesses implements AutoCloseable {
         return cluster;
     }
 
-    /** Settings of a client that a busy machine does not keep from connecting. */
+    /** Settings of a client by {@link #url(String)}, which a busy machine does not keep from connecting. */
     public static QuorateClientBuilder client(final String target) {
-        return NodeTransport.GRPC.client(target);
+        return QuorateClient.builder(url(target) + "?dial-timeout=60s");
     }
 
     /** A linearizable client that knows of the first node only, and whose operations a busy machine does not fail. */
     public QuorateClientBuilder client() {
         return client(address(0)).consistency(Consistency.LINEARIZABLE).requestTimeout(Duration.ofSeconds(30));
+    }
+
+    /** The URL of these servers, with the {@linkplain NodeTransport#chosen() chosen} transport. */
+    public static String url(final String target) {
+        return NodeTransport.chosen().url(target);
+    }
+
+    /** The same for the first three nodes. */
+    public String url() {
+        return url(target());
     }
 
     /** The addresses of the first three nodes. */

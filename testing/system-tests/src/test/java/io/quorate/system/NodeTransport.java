@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The transports that reach Quorate nodes, so that one test can use both on one cluster. */
 public enum NodeTransport {
-    GRPC {
+    GRPC("quorate+grpc://") {
         @Override
         public Transport create(final Duration dialTimeout, final @Nullable GrpcTls tls, final @Nullable Path token) {
             final GrpcTransportOptions.Builder options =
@@ -38,7 +38,7 @@ public enum NodeTransport {
                     .build());
         }
     },
-    DIRECT {
+    DIRECT("quorate://") {
         @Override
         public Transport create(final Duration dialTimeout, final @Nullable GrpcTls tls, final @Nullable Path token) {
             final DirectTransportOptions.Builder options =
@@ -62,13 +62,38 @@ public enum NodeTransport {
     };
 
     private static final Duration PATIENT = Duration.ofSeconds(60);
+    private static final String PROPERTY = "quorate.test.transport";
+
+    private final String scheme;
+
+    NodeTransport(final String scheme) {
+        this.scheme = scheme;
+    }
+
+    /** For tests that are not about a transport: direct, as users are told, unless {@value #PROPERTY} says otherwise. */
+    public static NodeTransport chosen() {
+        return named(System.getProperty(PROPERTY, "direct"));
+    }
+
+    static NodeTransport named(final String name) {
+        return switch (name) {
+            case "direct" -> DIRECT;
+            case "grpc" -> GRPC;
+            default -> throw new IllegalArgumentException("-D" + PROPERTY + "=" + name + " must be direct or grpc");
+        };
+    }
+
+    /** The URL of servers that are separated by commas. */
+    public String url(final String target) {
+        return scheme + target;
+    }
 
     /** Creates the transport; without TLS files, it sends plaintext. */
     public abstract Transport create(Duration dialTimeout, @Nullable GrpcTls tls, @Nullable Path token);
 
     abstract Transport create(int loops);
 
-    /** Settings of a client that a busy machine does not keep from connecting. */
+    /** Settings of a client without a URL, which a busy machine does not keep from connecting. */
     public QuorateClientBuilder client(final String target) {
         return client(target, null, null);
     }

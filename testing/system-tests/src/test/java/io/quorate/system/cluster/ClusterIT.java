@@ -217,13 +217,13 @@ class ClusterIT {
     }
 
     private static Cli.Result ring(final String target) throws Exception {
-        return Cli.run("ring", "user/1", "--target=" + target, "--dial-timeout=60s");
+        return Cli.run("ring", "user/1", "--target=" + NodeProcesses.url(target), "--dial-timeout=60s");
     }
 
     private static String[] with(final String target, final String command, final String... args) {
         final String[] all = new String[args.length + 5];
         all[0] = command;
-        all[1] = "--target=" + target;
+        all[1] = "--target=" + NodeProcesses.url(target);
         all[2] = "--dial-timeout=60s";
         all[3] = "--timeout=20s";
         all[4] = "--attempt-timeout=5s";

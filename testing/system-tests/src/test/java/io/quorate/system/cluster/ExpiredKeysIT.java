@@ -10,7 +10,6 @@ import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.quorum.Consistency;
 import io.quorate.system.NodeProcesses;
-import io.quorate.system.NodeTransport;
 import io.quorate.system.NumberedKeys;
 import io.quorate.testkit.internal.Poll;
 import java.nio.file.Path;
@@ -98,8 +97,7 @@ final class ExpiredKeysIT {
     }
 
     private static QuorateClientBuilder client(final NodeProcesses cluster) {
-        return NodeTransport.DIRECT
-                .client(cluster.address(1))
+        return NodeProcesses.client(cluster.address(1))
                 .consistency(Consistency.LINEARIZABLE)
                 .requestTimeout(Duration.ofSeconds(60));
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.system.NodeProcesses;
 import io.quorate.system.cluster.SlippingCluster.Members;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,8 +162,11 @@ class OperatorIT {
                     cluster.start(number, folders.get(number));
                 }
                 cluster.node(0).awaitErr("quorate: waiting: .* restart the waiting nodes with --accept-loss");
-                final Cli.Result status =
-                        Cli.run("ring", "--target=" + cluster.name(0), "--wait-healthy=1ms", "--dial-timeout=60s");
+                final Cli.Result status = Cli.run(
+                        "ring",
+                        "--target=" + NodeProcesses.url(cluster.name(0)),
+                        "--wait-healthy=1ms",
+                        "--dial-timeout=60s");
                 assertEquals(ExitCode.FAILED, status.exitCode(), status::toString);
                 assertTrue(status.out().contains("too few members have their data"), status::toString);
 

@@ -64,7 +64,7 @@ class RestoreIT {
                 NodeProcesses next = NodeProcesses.withRing(Files.createDirectory(temp.resolve("new")), Map.of())) {
             makeBackups(old);
             next.init(5);
-            final String target = "--target=" + next.address(4);
+            final String target = "--target=" + NodeProcesses.url(next.address(4));
             final String checkpoint = "--checkpoint=" + temp.resolve("new/quorate-restore.checkpoint");
 
             final Cli.Result gaps = Cli.run("cluster", "restore", target, backup(0));

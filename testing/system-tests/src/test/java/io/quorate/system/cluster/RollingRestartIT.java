@@ -111,7 +111,7 @@ class RollingRestartIT {
                 temp,
                 "ring",
                 "--target",
-                nodes.target(),
+                nodes.url(),
                 "--consistency",
                 "linearizable",
                 "--wait-healthy",

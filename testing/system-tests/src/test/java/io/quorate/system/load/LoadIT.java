@@ -83,7 +83,7 @@ class LoadIT {
     private Program start(final NodeProcesses nodes, final String command, final String... more) throws IOException {
         final List<String> args = new ArrayList<>(List.of(
                 command,
-                "--target=" + nodes.target(),
+                "--target=" + nodes.url(),
                 "--keys=" + KEYS,
                 "--seed=42",
                 "--timeout=20s",
