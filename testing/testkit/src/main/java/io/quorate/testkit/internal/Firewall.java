@@ -2,6 +2,7 @@ package io.quorate.testkit.internal;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
@@ -10,25 +11,31 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A relay on loopback that can forget its connections without a word, or hold all bytes as a paused server does. */
+/** A relay on loopback that can forget its connections without a word, or hold bytes as a paused server or a cut link does. */
 public final class Firewall implements AutoCloseable {
     private static final long LONGEST_PAUSE_MINUTES = 5;
 
-    private final ServerSocket front = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    private final ServerSocket front;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final AtomicInteger accepted = new AtomicInteger();
     private final int serverPort;
-    private volatile CountDownLatch resumed = new CountDownLatch(0);
+    private final Direction requests = new Direction();
+    private final Direction replies = new Direction();
     private volatile int droppedFrom;
     private volatile int droppedBelow;
 
     public Firewall(final int serverPort) throws IOException {
+        this(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), serverPort);
+    }
+
+    public Firewall(final InetSocketAddress listen, final int serverPort) throws IOException {
+        this.front = new ServerSocket(listen.getPort(), 0, listen.getAddress());
         this.serverPort = serverPort;
         start(this::accept);
     }
 
     public String address() {
-        return "127.0.0.1:" + front.getLocalPort();
+        return front.getInetAddress().getHostAddress() + ':' + front.getLocalPort();
     }
 
     public int acceptedCount() {
@@ -42,42 +49,73 @@ public final class Firewall implements AutoCloseable {
     }
 
     public void pause() {
-        resumed = new CountDownLatch(1);
+        holdRequests();
+        holdReplies();
     }
 
+    /** Holds all that clients send, also on new connections, and also the end of a connection. */
+    public void holdRequests() {
+        requests.hold();
+    }
+
+    /** The same for all that the server sends. */
+    public void holdReplies() {
+        replies.hold();
+    }
+
+    /** Delivers what was held, as TCP does when a link is back. */
     public void resume() {
-        resumed.countDown();
+        requests.release();
+        replies.release();
     }
 
     private void accept() {
         try {
             while (true) {
-                final Socket client = front.accept();
-                sockets.add(client);
-                final Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
-                sockets.add(server);
-                final int number = accepted.getAndIncrement();
-                start(() -> copy(client, server, number));
-                start(() -> copy(server, client, number));
+                relay(front.accept());
             }
         } catch (final IOException e) {
-            // The relay or its server is closed.
+            // The relay is closed.
         }
     }
 
-    private void copy(final Socket from, final Socket to, final int number) {
+    private void relay(final Socket client) throws IOException {
+        final Socket server = new Socket();
+        sockets.add(client);
+        sockets.add(server);
+        try {
+            server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), serverPort));
+        } catch (final IOException e) {
+            // The server may start later. For this client, it has ended the connection.
+            server.close();
+        }
+        final int number = accepted.getAndIncrement();
+        start(() -> copy(client, server, number, requests));
+        start(() -> copy(server, client, number, replies));
+    }
+
+    private void copy(final Socket from, final Socket to, final int number, final Direction direction) {
         final byte[] bytes = new byte[16 << 10];
         try (to) {
             to.setTcpNoDelay(true);
-            int count = from.getInputStream().read(bytes);
-            while (count >= 0 && resumed.await(LONGEST_PAUSE_MINUTES, TimeUnit.MINUTES)) {
+            int count = read(from, bytes);
+            while (direction.awaitRelease() && count >= 0) {
                 if (number < droppedFrom || number >= droppedBelow) {
                     to.getOutputStream().write(bytes, 0, count);
                 }
-                count = from.getInputStream().read(bytes);
+                count = read(from, bytes);
             }
         } catch (final IOException | InterruptedException e) {
             // One side has ended, and so has the other now.
+        }
+    }
+
+    /** A reset counts as the end of the stream, so that it is held too. */
+    private static int read(final Socket from, final byte[] bytes) {
+        try {
+            return from.getInputStream().read(bytes);
+        } catch (final IOException e) {
+            return -1;
         }
     }
 
@@ -93,6 +131,24 @@ public final class Firewall implements AutoCloseable {
         resume();
         for (final Socket socket : sockets) {
             socket.close();
+        }
+    }
+
+    private static final class Direction {
+        private volatile CountDownLatch released = new CountDownLatch(0);
+
+        synchronized void hold() {
+            if (released.getCount() == 0) {
+                released = new CountDownLatch(1);
+            }
+        }
+
+        void release() {
+            released.countDown();
+        }
+
+        boolean awaitRelease() throws InterruptedException {
+            return released.await(LONGEST_PAUSE_MINUTES, TimeUnit.MINUTES);
         }
     }
 }
