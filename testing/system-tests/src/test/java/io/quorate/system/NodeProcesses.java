@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster of every system test: nodes as an operator starts them, each in a process of its own. Nodes have numbers
- * from 0. In their options, {@value #NUMBER} stands for that number.
+ * from 0. In their options and their environment, {@value #NUMBER} stands for that number.
  */
 public final class NodeProcesses implements AutoCloseable {
 
@@ -107,6 +107,11 @@ public final class NodeProcesses implements AutoCloseable {
         return cluster;
     }
 
+    /** For nodes that the caller launches, each with all its options. */
+    static NodeProcesses withoutOptions(final Path folder, final Map<String, String> environment) throws IOException {
+        return new NodeProcesses(folder, environment, null);
+    }
+
     /** Settings of a client by {@link #url(String)}, which a busy machine does not keep from connecting. */
     public static QuorateClientBuilder client(final String target) {
         return QuorateClient.builder(url(target) + "?dial-timeout=60s");
@@ -156,7 +161,7 @@ public final class NodeProcesses implements AutoCloseable {
 
     /** Starts a node, and does not wait for it. */
     public Program launch(final int number, final String... options) throws IOException {
-        return keep(number, Program.start(folder, environment, nodeLine(number, options)));
+        return keep(number, Program.start(folder, numbered(environment, number), nodeLine(number, options)));
     }
 
     /** The same with the program of a release. */
@@ -171,7 +176,14 @@ public final class NodeProcesses implements AutoCloseable {
 
     /** The same, in another environment. */
     public void restart(final int number, final Map<String, String> other) throws IOException, InterruptedException {
-        keep(number, Program.start(folder, other, nodeLine(number))).awaitOut("listening on ");
+        keep(number, Program.start(folder, numbered(other, number), nodeLine(number)))
+                .awaitOut("listening on ");
+    }
+
+    private static Map<String, String> numbered(final Map<String, String> variables, final int number) {
+        final Map<String, String> own = new TreeMap<>(variables);
+        own.replaceAll((name, value) -> value.replace(NUMBER, Integer.toString(number)));
+        return own;
     }
 
     private String[] nodeLine(final int number, final String... options) {
