@@ -8,6 +8,7 @@ import com.google.gson.Gson;
 import io.quorate.AtomicKeys;
 import io.quorate.AtomicResult;
 import io.quorate.AtomicValue;
+import io.quorate.CallOptions;
 import io.quorate.QuorateClient;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.Outcome;
@@ -58,27 +59,34 @@ final class AtomicLoad implements AutoCloseable {
     private static final AtomicChecker.Expiry EXPIRY =
             new AtomicChecker.Expiry(20_000_000, TimeUnit.SECONDS.toNanos(60));
 
-    private final List<QuorateClient> clients;
+    private final List<AtomicKeys> keysOfClients;
     private final long seed;
     private final long startNs = System.nanoTime();
     private final Queue<AtomicOperation> history = new ConcurrentLinkedQueue<>();
     private final Map<String, Version> lastSeen = new ConcurrentHashMap<>();
+    private final Map<AtomicKeys, CallTally> tallies = new ConcurrentHashMap<>();
     private final AtomicLong valueCount = new AtomicLong();
-    private final AtomicLong resultCount = new AtomicLong();
     private final CountDownLatch stop = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Future<?>> callers = new ArrayList<>();
+    private volatile CallOptions options = CallOptions.DEFAULT;
 
     /** Starts the callers. The clients stay open. */
     AtomicLoad(final List<QuorateClient> clients, final long seed) {
-        this.clients = clients;
+        this.keysOfClients = clients.stream().map(QuorateClient::atomic).toList();
+        keysOfClients.forEach(keys -> tallies.put(keys, new CallTally()));
         this.seed = seed;
         System.out.println("seed " + seed);
         for (int i = 0; i < clients.size() * CALLERS_PER_CLIENT; i++) {
-            final AtomicKeys keys = clients.get(i % clients.size()).atomic();
+            final AtomicKeys keys = keysOfClients.get(i % clients.size());
             final SeededRandom random = new SeededRandom(seed).split("caller-" + i);
             callers.add(threads.submit(() -> work(keys, random)));
         }
+    }
+
+    /** For the calls that start from now on. */
+    void use(final CallOptions newOptions) {
+        options = newOptions;
     }
 
     /** Lets the callers work for a time. */
@@ -88,8 +96,16 @@ final class AtomicLoad implements AutoCloseable {
 
     /** Waits until some more operations have had a result. */
     void awaitProgress() throws InterruptedException {
-        final long enough = resultCount.get() + 50;
-        assertTrue(Poll.withinSeconds(PATIENCE_S, () -> resultCount.get() >= enough), "the callers do not go on");
+        final long enough = resultCount() + 50;
+        assertTrue(Poll.withinSeconds(PATIENCE_S, () -> resultCount() >= enough), "the callers do not go on");
+    }
+
+    private int resultCount() {
+        return tallies.values().stream().mapToInt(CallTally::successes).sum();
+    }
+
+    CallTally tally(final int client) {
+        return tallies.get(keysOfClients.get(client));
     }
 
     private Void work(final AtomicKeys keys, final SeededRandom random) throws InterruptedException {
@@ -122,7 +138,7 @@ final class AtomicLoad implements AutoCloseable {
         final boolean writes =
                 kind == Kind.PUT || kind == Kind.SET || kind == Kind.PUT_IF_ABSENT || kind == Kind.REPLACE;
         final String value = writes ? "value-" + valueCount.incrementAndGet() : null;
-        final AtomicKeys view = ttlMs == 0 ? keys : keys.withTtl(Duration.ofMillis(ttlMs));
+        final AtomicKeys view = (ttlMs == 0 ? keys : keys.withTtl(Duration.ofMillis(ttlMs))).with(options);
         final long invokedNs = System.nanoTime() - startNs;
         AtomicResult result = new AtomicResult(false, AtomicValue.ABSENT, AtomicValue.ABSENT);
         End end;
@@ -142,10 +158,15 @@ final class AtomicLoad implements AutoCloseable {
                 case INCREMENT -> view.increment(key, 1);
             };
             end = result.applied() ? End.APPLIED : End.UNCHANGED;
-            resultCount.incrementAndGet();
+            tallies.get(keys).succeeded();
         } catch (final InDoubtException doubt) {
+            // A rival's set or an expiry causes that doubt in a healthy cluster too.
+            if (!doubt.getMessage().contains(" was overtaken by ")) {
+                tallies.get(keys).failed(doubt);
+            }
             end = settle(keys, key, doubt);
         } catch (final QuorateException e) {
+            tallies.get(keys).failed(e);
             assertEquals(Outcome.NOT_APPLIED, e.outcome(), e::toString);
             assertTrue(e.retryable(), e::toString);
             end = End.NOT_APPLIED;
@@ -194,7 +215,7 @@ final class AtomicLoad implements AutoCloseable {
         for (final Future<?> caller : callers) {
             caller.get(PATIENCE_S, TimeUnit.SECONDS);
         }
-        final AtomicKeys keys = clients.get(0).atomic();
+        final AtomicKeys keys = keysOfClients.get(0);
         for (final String key :
                 history.stream().map(AtomicOperation::key).distinct().toList()) {
             assertTrue(

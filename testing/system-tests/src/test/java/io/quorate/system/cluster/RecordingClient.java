@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** One caller of a client: makes an operation at a time, and records what it was told. Threads: one. */
 final class RecordingClient {
@@ -37,8 +36,7 @@ final class RecordingClient {
     private final History history;
     private final SeededRandom random;
     private int values;
-    private String lastFailure = "";
-    private final AtomicInteger successes = new AtomicInteger();
+    private final CallTally tally = new CallTally();
 
     RecordingClient(final QuorateClient client, final int number, final History history, final long seed) {
         this.client = client;
@@ -70,7 +68,7 @@ final class RecordingClient {
 
     /** {@return how many operations have succeeded; on any thread} */
     int successes() {
-        return successes.get();
+        return tally.successes();
     }
 
     /** Makes an operation, and records it; how it ended. */
@@ -92,7 +90,7 @@ final class RecordingClient {
             }
             operation = new Operation(number, key, kind, value, version, invokedNs, System.nanoTime(), End.OK);
         } catch (final QuorateException e) {
-            lastFailure = e.toString();
+            tally.failed(e);
             final boolean inDoubt = kind != Kind.GET && e.outcome() == Outcome.INDETERMINATE;
             operation = new Operation(
                     number,
@@ -106,13 +104,17 @@ final class RecordingClient {
         }
         history.add(operation);
         if (operation.end() == End.OK) {
-            successes.incrementAndGet();
+            tally.succeeded();
         }
         return operation.end();
     }
 
     String lastFailure() {
-        return lastFailure;
+        return tally.lastFailure();
+    }
+
+    CallTally tally() {
+        return tally;
     }
 
     /** Writes a history beside the program, where it outlives the test. */
