@@ -49,7 +49,7 @@ class ClusterIT {
             assertEquals("", put.err());
 
             final Cli.Result get = Program.run(temp, with(nodes.address(2) + "," + nodes.address(0), "get", "user/1"));
-            assertEquals(new Cli.Result(0, "Ada\n", ""), get);
+            assertEquals(new Cli.Result(0, "Ada", ""), get);
 
             final Cli.Result absent = Program.run(temp, with(nodes.target(), "get", "user/2"));
             assertEquals(new Cli.Result(1, "", "quorate: key user/2 is absent\n"), absent);

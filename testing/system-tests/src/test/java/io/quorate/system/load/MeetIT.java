@@ -90,7 +90,7 @@ class MeetIT {
                     temp,
                     Map.of("JOB_COMPLETION_INDEX", Integer.toString(i)),
                     args.stream()
-                            .map(arg -> arg.replaceFirst("--target=.*", "--target=" + nodes.url())
+                            .map(arg -> arg.replaceFirst("--target=.*", "--target=" + nodes.target())
                                     .replace("load-0.load:7400", meet)
                                     .replace("/runs/load", out.toString())
                                     .replace("--rate=20k", "--rate=200")
