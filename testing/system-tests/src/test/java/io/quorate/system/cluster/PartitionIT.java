@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Network partitions between real node processes, and clients with the default timeouts. Under load, each partition lasts
  * for {@code quorate.partition.seconds}, and {@code quorate.partition.seed} chooses the operations.
  */
-@Tag("slow")
+@Tag("timed")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 final class PartitionIT {
