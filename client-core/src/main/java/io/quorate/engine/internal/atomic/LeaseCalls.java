@@ -27,6 +27,11 @@ final class LeaseCalls {
         this.timeoutNs = timeoutNs;
     }
 
+    /** With the same timeout, for operations that outlive this lease's. */
+    LeaseCalls copy() {
+        return new LeaseCalls(engine, drivers, timeoutNs);
+    }
+
     Env env() {
         return drivers.env;
     }
@@ -76,12 +81,12 @@ final class LeaseCalls {
 
     /** Starts an operation that ends within the request timeout, and within {@code limitNs}. */
     Operation run(final byte[] key, final Change change, final long limitNs) {
-        return start(key, change, limitNs, false);
+        return start(key, change, limitNs, Purpose.ORDINARY);
     }
 
     /** As {@link #run}, for an operation that keeps a lease, or that other clients wait for. */
     Operation runUrgently(final byte[] key, final Change change, final long limitNs) {
-        return start(key, change, limitNs, true);
+        return start(key, change, limitNs, Purpose.URGENT);
     }
 
     /** Cancels the latest operation, unless it has ended. */
@@ -91,21 +96,33 @@ final class LeaseCalls {
         }
     }
 
-    private Operation start(final byte[] key, final Change change, final long limitNs, final boolean isUrgent) {
-        final Operation operation = new Operation(isUrgent);
+    /** As {@link #runUrgently}, but it keeps no verdict. That has two copies of the queue, and a lease may be kept for long. */
+    Operation leaveQueue(final byte[] key, final Change removal) {
+        return start(key, removal, Long.MAX_VALUE, Purpose.LEAVING);
+    }
+
+    private enum Purpose {
+        ORDINARY,
+        URGENT,
+        LEAVING
+    }
+
+    private Operation start(final byte[] key, final Change change, final long limitNs, final Purpose purpose) {
+        final Operation operation = new Operation(purpose);
         last = engine.beginUnchecked(key, change, Math.min(timeoutNs, limitNs), operation);
         return operation;
     }
 
     /** One operation, and whoever waits for it. */
     final class Operation extends WaitingCaller implements AtomicCall.Handler {
-        private final boolean isUrgent;
+        private final Purpose purpose;
+        private boolean hasEnded;
         private @Nullable Verdict verdict;
         private @Nullable QuorateException error;
         private @Nullable Consumer<Operation> listener;
 
-        private Operation(final boolean isUrgent) {
-            this.isUrgent = isUrgent;
+        private Operation(final Purpose purpose) {
+            this.purpose = purpose;
             admissionState(AdmissionState.HOLDS_CAPACITY);
         }
 
@@ -126,7 +143,7 @@ final class LeaseCalls {
         }
 
         boolean hasEnded() {
-            return verdict != null || error != null;
+            return hasEnded;
         }
 
         /** Tells of its end, at once if that has come. Replaces any other listener. */
@@ -139,19 +156,27 @@ final class LeaseCalls {
 
         @Override
         public void onVerdict(final Verdict found) {
-            verdict = found;
-            onEnd(listener);
+            verdict = purpose == Purpose.LEAVING ? null : found;
+            end();
         }
 
         @Override
         public void onError(final QuorateException cause) {
             error = cause;
+            end();
+        }
+
+        private void end() {
+            hasEnded = true;
+            if (last != null && last.handler == this) {
+                last = null;
+            }
             onEnd(listener);
         }
 
         @Override
         public boolean isUrgent() {
-            return isUrgent;
+            return purpose != Purpose.ORDINARY;
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
 import io.quorate.version.Version;
+import java.lang.ref.WeakReference;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -60,6 +61,11 @@ public final class LeaseHolder {
     private LeaseCalls.@Nullable Operation leavingQueue;
 
     private Timers.@Nullable Timer timer;
+
+    private volatile @Nullable Handle handle;
+
+    /** The user's object for this lease, and what to do once it is unreachable. */
+    private record Handle(WeakReference<Object> reference, Runnable notice) {}
 
     /**
      * An instant on both clocks. The monotonic clock stops during a suspend, and the wall clock can be set back, so the
@@ -125,6 +131,12 @@ public final class LeaseHolder {
         final var unused = loss.thenAccept(listener);
     }
 
+    /** Reports a loss, before a release that its user has not asked for. */
+    public void giveUp(final String reason) {
+        isOver = true;
+        calls.post(() -> calls.tellLoss(() -> loss.complete(reason)));
+    }
+
     /** Ends the lease. {@code onEnd} gets the error, or null. */
     public void release(final Consumer<@Nullable Throwable> onEnd) {
         isOver = true;
@@ -138,6 +150,24 @@ public final class LeaseHolder {
     /** Runs a task that completes a user's future. */
     public void complete(final Runnable task) {
         calls.complete(task);
+    }
+
+    /** The same after a delay. */
+    public void completeAfter(final long delayNs, final Runnable task) {
+        calls.post(() -> calls.after(delayNs, () -> complete(task)));
+    }
+
+    /** Runs a notice once, if an object becomes unreachable while the lease is held. The notice must not refer to the object. */
+    public void onUnreachable(final Object owner, final Runnable notice) {
+        handle = new Handle(new WeakReference<>(owner), notice);
+    }
+
+    private void checkHandle() {
+        final Handle watched = handle;
+        if (watched != null && watched.reference.refersTo(null) && isHeld()) {
+            handle = null;
+            complete(watched.notice);
+        }
     }
 
     private Change releasing() {
@@ -162,6 +192,7 @@ public final class LeaseHolder {
     }
 
     private void check() {
+        checkHandle();
         final long dueInNs = ttlNs / RENEWALS_PER_TTL - ageNs();
         if (!calls.isRunning()) {
             lose("the client was closed");

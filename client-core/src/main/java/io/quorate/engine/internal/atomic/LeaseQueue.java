@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,20 +116,23 @@ public final class LeaseQueue {
         return -1;
     }
 
-    /** Appends a waiter, unless it is there already, or the queue is full. */
-    static Change join(final Place place, final long nowMs) {
+    /** Appends the waiters that still wait and are not there already, as far as the queue has room. */
+    static Change join(final List<Place> wanted, final Predicate<UUID> isWaiting, final long nowMs) {
         return Changes.as(Change.Kind.CREATING, present -> {
             final List<Place> places = decode(present);
-            if (places == null || indexOf(places, place.id()) >= 0) {
+            if (places == null || wanted.stream().allMatch(place -> indexOf(places, place.id()) >= 0)) {
                 return null;
             }
-            final List<UUID> gone = places.stream()
-                    .filter(other -> !other.isNomination() && other.untilMs() <= nowMs)
-                    .map(Place::id)
-                    .toList();
-            places.removeIf(other -> gone.contains(other.id()));
-            places.add(place);
-            return places.stream().filter(other -> !other.isNomination()).count() > CAPACITY ? null : editOf(places);
+            final Set<UUID> live = new TreeSet<>();
+            places.stream().filter(place -> place.untilMs() > nowMs).forEach(place -> live.add(place.id()));
+            places.removeIf(place -> !live.contains(place.id()));
+            final int before = places.size();
+            for (final Place place : wanted) {
+                if (live.size() < CAPACITY && isWaiting.test(place.id()) && live.add(place.id())) {
+                    places.add(place);
+                }
+            }
+            return places.size() == before ? null : editOf(places);
         });
     }
 

@@ -2,8 +2,11 @@ package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.atomic.LeaseCalls.Operation;
 import io.quorate.engine.internal.atomic.LeaseQueue.Place;
+import io.quorate.engine.internal.atomic.QueuePosition.Standing;
+import io.quorate.engine.internal.atomic.WaiterStage.Step;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
+import io.quorate.quorum.internal.atomic.Chain;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
@@ -27,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Unless its client has seen waiters, it begins with a claim, and reads the queue beside the claim's prepare. So a lease
  * that nobody wants takes two round trips.
  *
- * <p>{@link LeasePace} says how often it reads. Behind another waiter of its own client, it does not read at all until that
- * one has ended. {@link Vacancy} says when it may pass dead waiters. It then removes them, and one that was only paused joins again.
+ * <p>{@link LeasePace} says how often it reads. Of one client's waiters, a {@link WaiterGroup}, only the first reads at all.
+ * {@link WaiterStage} has its states. {@link Vacancy} says when it may pass dead waiters. It then removes them, and one that was only paused joins again.
  *
  * <p><b>Threads.</b> The public methods on any; the rest within the {@link Mailbox}.
  */
-public final class LeaseWaiter {
+public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
     /**
      * What the caller wants.
      *
@@ -63,12 +66,6 @@ public final class LeaseWaiter {
     /** A failed wait gives its clean-up this long, since the caller may close the client next. */
     private static final long CLEAN_UP_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /**
-     * A waiter's queue entry expires this much early, so that the next caller does not wait behind one that has just
-     * timed out.
-     */
-    private static final long EARLY_MS = 10;
-
     /** Behind so many others, a waiter does not read the queue at every handover. */
     private static final int FAR_BACK = 4;
 
@@ -83,32 +80,16 @@ public final class LeaseWaiter {
     private final long endNs;
     private final CompletableFuture<Optional<LeaseHolder>> result = new CompletableFuture<>();
 
-    /** The waiters before this one, as far as it knows. */
-    private final List<Place> ahead = new ArrayList<>();
+    private WaiterStage stage = Step.NEW;
 
-    /** The waiters of this client that pause until this one ends, or loses its place. */
-    private final List<LeaseWaiter> followers = new ArrayList<>();
-
-    /** Both are made only when needed, since most callers never wait. */
+    // These are made only when needed, since most callers never wait, and most others only follow.
+    private @Nullable WaiterGroup group;
+    private @Nullable QueuePosition position;
     private @Nullable LeasePace pace;
-
     private @Nullable Vacancy vacancy;
 
-    /** Null unless it pauses. */
-    private Timers.@Nullable Timer nextPoll;
-
-    /** 0 while it has no place. It follows only a lower ticket, so no two waiters follow each other. */
-    private long ticket;
-
+    /** Whether the queue may list this waiter. */
     private boolean mayBeQueued;
-
-    /** Whether somebody who was not ahead has got the lease, and so may have removed this waiter from the queue. */
-    private boolean mayBeSkipped;
-
-    private boolean hasFailed;
-
-    /** False if the queue refuses this client for good. It then waits in no order. */
-    private boolean hasQueue = true;
 
     /** Whether the lease's key may hold this waiter's value. */
     private boolean mayHold;
@@ -118,8 +99,7 @@ public final class LeaseWaiter {
 
     private @Nullable Version joined;
     private long nextJoinNs;
-    private @Nullable UUID holder;
-    private long holderSinceNs;
+
     private long readNs;
 
     LeaseWaiter(
@@ -136,9 +116,8 @@ public final class LeaseWaiter {
         this.id = value.id();
         this.value = value;
         this.request = request;
-        this.holderSinceNs = env.nowNs();
-        this.nextJoinNs = holderSinceNs;
-        this.endNs = holderSinceNs + request.waitNs();
+        this.nextJoinNs = env.nowNs();
+        this.endNs = nextJoinNs + request.waitNs();
     }
 
     /** Begins to wait. The result is empty if the time is up. */
@@ -163,238 +142,287 @@ public final class LeaseWaiter {
     }
 
     private void begin() {
-        siblings.add(id, this);
-        final Operation queue = read(queueKey);
-        if (calls.hadValue(queueKey)) {
-            poll(queue);
-        } else {
-            queue.onEnd(ended -> calls.resumeLast());
-            claim(queue);
-        }
-    }
-
-    private void poll(final @Nullable Operation queue) {
-        if (hasEnded()) {
+        siblings.add(this);
+        final LeaseWaiter leader = hasTimeToJoin() ? siblings.leadIfFirst(key, this) : null;
+        if (leader != null && calls.isRunning()) {
+            group = leader.group();
+            follow();
+            group().add(this);
             return;
         }
-        if (mayHold) {
-            claim(null);
-        } else {
+        final Operation queue = read(queueKey);
+        if (calls.hadValue(queueKey)) {
             then(read(key), lease -> onLease(lease, queue), this::onError);
+        } else {
+            queue.onEnd(ended -> calls.resumeLast());
+            claimUnlessQueued(queue);
         }
     }
 
-    private void onLease(final Verdict lease, final @Nullable Operation queue) {
-        observe(lease);
-        if (id.equals(holder)) {
+    // ---- within its group
+
+    UUID id() {
+        return id;
+    }
+
+    long timeoutNs() {
+        return request.timeoutNs();
+    }
+
+    long endNs() {
+        return endNs;
+    }
+
+    boolean hasPlace() {
+        return position != null && position.hasPlace();
+    }
+
+    boolean hasTimeToJoin() {
+        return TimeUnit.NANOSECONDS.toMillis(leftNs()) > WaiterGroup.EARLY_MS;
+    }
+
+    LeaseCalls newCalls() {
+        return calls.copy();
+    }
+
+    void onJoinBegun() {
+        mayBeQueued = true;
+    }
+
+    void onJoined(final Version queue) {
+        joined = queue;
+    }
+
+    private void follow() {
+        position = null;
+        pace = null;
+        vacancy = null;
+        enter(new WaiterStage.Following(calls.after(leftNs(), this::onTimeUpAsFollower)));
+    }
+
+    /** The leader's reads count for it. If those fail, its own last try finds the error that its caller should get. */
+    private void onTimeUpAsFollower() {
+        group().remove(this);
+        if (group().hasReadWithin(graceNs())) {
+            end(Optional.empty(), null);
+        } else {
+            poll();
+        }
+    }
+
+    /** The claim is null unless this waiter has won by it. */
+    private void passLead(final @Nullable LeaseWaiter next, final @Nullable Verdict claim) {
+        siblings.passLead(key, this, next);
+        if (next != null) {
+            group().setLeader(next);
+            if (vacancy != null && !hasPlace()) {
+                // Otherwise each leader would spend a grace period on a queue that is down.
+                next.vacancy = vacancy.passTo(next.id);
+                next.readNs = readNs;
+                next.nextJoinNs = nextJoinNs;
+                vacancy = null;
+            }
+            next.lead(claim);
+        }
+    }
+
+    /** By a timer, so that a series of waiters that end at once needs no stack. */
+    private void lead(final @Nullable Verdict claimBefore) {
+        pauseFor(0, () -> {
+            onPlaces(group().places(), 0);
+            if (claimBefore == null) {
+                position().doubtPlace();
+                poll();
+            } else {
+                onLease(claimBefore, null);
+            }
+        });
+    }
+
+    // ---- reading
+
+    private void poll() {
+        if (mayHold) {
+            claim();
+        } else {
+            then(read(key), lease -> onLease(lease, null), this::onError);
+        }
+    }
+
+    /** The first read of the lease comes with one of the queue. */
+    private void onLease(final Verdict lease, final @Nullable Operation firstQueue) {
+        final long nowNs = env.nowNs();
+        vacancy().onLease(lease, nowNs - readNs, graceNs());
+        readNs = nowNs;
+        if (position().standing() == Standing.OUTSIDE && LeaseQueue.indexOf(group().places(), id) >= 0) {
+            // It has joined with its group.
+            onPlaces(group().places(), lease.found().nowMs());
+        }
+        position().onLease(lease, nowNs);
+        group().onLease(lease);
+
+        final Standing standing = position().standing();
+        if (position().isHolder()) {
             // A claim that was in doubt has been adopted late.
-            claim(null);
-        } else if (lease.after() != null && isQueued() && mayBeSkipped && leftNs() > 0) {
-            keepWaitingAfter(read(queueKey), lease);
+            claim();
+        } else if (lease.after() != null && standing == Standing.MAYBE_SKIPPED && leftNs() > 0) {
+            keepWaitingAfter(read(queueKey));
         } else if (lease.after() != null) {
-            keepWaiting(lease);
-        } else if (!hasQueue || (isQueued() && !mayBeSkipped && ahead.isEmpty())) {
-            claim(null);
-        } else if (isQueued()
-                && !mayBeSkipped
-                && ahead.size() >= FAR_BACK
+            keepWaiting();
+        } else if (standing == Standing.NO_QUEUE || (standing == Standing.QUEUED && ahead().isEmpty())) {
+            claim();
+        } else if (standing == Standing.QUEUED
+                && ahead().size() >= FAR_BACK
                 && leftNs() > 0
                 && vacancy().isHandover(graceNs())) {
             // The next holder's ID will tell its place.
             pause();
         } else {
-            then(
-                    queue == null ? read(queueKey) : queue,
-                    found -> {
-                        onQueue(found);
-                        onFree(lease, clientsAhead());
-                    },
-                    error -> {
-                        // The queue is another key, with its own replicas. The lease must stay available if those are
-                        // down.
-                        hasQueue = mayPass(error);
-                        vacancy().onQueue(ahead, List.of());
-                        onFree(lease, isQueued() ? clientsAhead() : hasQueue && leftNs() > 0 ? 1 : 0);
-                    });
+            enter(Step.READING);
+            decideByQueue(firstQueue == null ? read(queueKey) : firstQueue, lease);
         }
     }
 
-    private void observe(final Verdict lease) {
-        final long nowNs = env.nowNs();
-        final Entry held = lease.after();
-        vacancy().onLease(lease, nowNs - readNs, graceNs());
-        readNs = nowNs;
-
-        onHolder(held == null ? null : LeaseValue.idOf(held.value()));
-        ahead.removeIf(place -> place.untilMs() <= lease.found().nowMs());
-    }
-
-    private void onHolder(final @Nullable UUID present) {
-        if (!Objects.equals(present, holder)) {
-            holder = present;
-            mayBeSkipped |= present != null && LeaseQueue.indexOf(ahead, present) < 0;
-            holderSinceNs = env.nowNs();
-        }
-        ahead.subList(0, LeaseQueue.indexOf(ahead, present) + 1).clear();
+    private void decideByQueue(final Operation queue, final Verdict freeLease) {
+        then(
+                queue,
+                found -> {
+                    onQueue(found);
+                    onFree(freeLease, position().clientsAhead());
+                },
+                error -> {
+                    // The queue is another key, with its own replicas. The lease must stay available if those are down.
+                    final int assumed = mayPass(error) && leftNs() > 0 ? 1 : 0;
+                    final long clientsAhead = hasPlace() ? position().clientsAhead() : assumed;
+                    onQueueError(error);
+                    vacancy().onQueue(ahead(), List.of());
+                    onFree(freeLease, clientsAhead);
+                });
     }
 
     private void onQueue(final Verdict queue) {
-        final List<Place> places = LeaseQueue.decode(queue.after());
-        ahead.clear();
-        hasQueue = places != null;
-        mayBeSkipped = false;
-        if (places != null) {
-            final int own = LeaseQueue.indexOf(places, id);
-            onPlace(own >= 0);
-            ahead.addAll(isQueued() ? places.subList(0, own) : places);
-            ahead.removeIf(place -> place.untilMs() <= queue.found().nowMs());
+        onPlaces(group().onQueue(queue), queue.found().nowMs());
+    }
+
+    private void onPlaces(final @Nullable List<Place> places, final long nowMs) {
+        position().onQueue(places, nowMs);
+        vacancy().onQueue(ahead(), Objects.requireNonNullElse(places, List.of()));
+    }
+
+    private void onQueueError(final QuorateException error) {
+        if (!mayPass(error)) {
+            position().onQueueRefused();
         }
-        vacancy().onQueue(ahead, Objects.requireNonNullElse(places, List.of()));
-    }
-
-    private void onPlace(final boolean hasPlace) {
-        if (!hasPlace) {
-            ticket = 0;
-            wakeFollowers();
-        } else if (!isQueued()) {
-            ticket = siblings.nextTicket();
-        }
-    }
-
-    private boolean isQueued() {
-        return ticket != 0;
-    }
-
-    private long clientsAhead() {
-        return ahead.stream()
-                .mapToLong(place -> place.id().getMostSignificantBits())
-                .distinct()
-                .count();
     }
 
     private void onFree(final Verdict lease, final long clientsAhead) {
         if (leftNs() <= 0) {
-            tryLast(lease, vacancy().isAbandoned(ahead, clientsAhead, graceNs()));
+            tryLast(lease, vacancy().isAbandoned(ahead(), clientsAhead, graceNs()));
             return;
         }
-        final Vacancy.Step step = vacancy().next(ahead, clientsAhead, graceNs());
+        final Vacancy.Step step = vacancy().next(ahead(), clientsAhead, graceNs());
         if (step == Vacancy.Step.CLAIM) {
-            claim(null);
-        } else if (step == Vacancy.Step.NOMINATE && isQueued() && hasQueue) {
-            nominate(lease);
+            claim();
+        } else if (step == Vacancy.Step.NOMINATE && hasPlace()) {
+            enter(Step.NOMINATING);
+            keepWaitingAfter(calls.runUrgently(queueKey, vacancy().nomination(ahead(), graceNs()), graceNs() / 2));
         } else {
-            keepWaiting(lease);
+            keepWaiting();
         }
-    }
-
-    private void nominate(final Verdict lease) {
-        keepWaitingAfter(calls.runUrgently(queueKey, vacancy().nomination(ahead, graceNs()), graceNs() / 2), lease);
-    }
-
-    private void keepWaitingAfter(final Operation ofQueue, final Verdict lease) {
-        then(
-                ofQueue,
-                queue -> {
-                    onQueue(queue);
-                    keepWaiting(lease);
-                },
-                error -> keepWaiting(lease));
     }
 
     private void tryLast(final Verdict lease, final boolean isAbandoned) {
         if (isAbandoned) {
-            claim(null);
+            claim();
         } else if (lease.found().isUndated()) {
             // So that the next such caller has a date.
-            then(calls.run(key, Changes.SETTLE, Long.MAX_VALUE), this::keepWaiting, error -> keepWaiting(lease));
+            then(calls.run(key, Changes.SETTLE, Long.MAX_VALUE), settled -> keepWaiting(), error -> keepWaiting());
         } else {
-            keepWaiting(lease);
+            keepWaiting();
         }
     }
 
-    private void keepWaiting(final Verdict lease) {
-        final long nowMs = lease.found().nowMs();
-        final long placeMs = TimeUnit.NANOSECONDS.toMillis(leftNs()) - EARLY_MS;
-        if (isQueued() || !hasQueue || placeMs <= 0 || env.nowNs() - nextJoinNs < 0) {
+    // ---- waiting
+
+    private void keepWaitingAfter(final Operation ofQueue) {
+        then(
+                ofQueue,
+                queue -> {
+                    onQueue(queue);
+                    keepWaiting();
+                },
+                error -> keepWaiting());
+    }
+
+    private void keepWaiting() {
+        if (position().standing() != Standing.OUTSIDE
+                || !hasTimeToJoin()
+                || env.nowNs() - nextJoinNs < 0
+                || group().isJoining()) {
             pause();
             return;
         }
-        mayBeQueued = true;
         // A queue that is full, or fails, is not asked with every read.
         nextJoinNs = env.nowNs() + graceNs();
-        final long untilMs = nowMs + TimeUnit.NANOSECONDS.toMillis(endNs - readNs) - EARLY_MS;
-        then(
-                calls.run(queueKey, LeaseQueue.join(new Place(id, untilMs), nowMs), Math.max(1, leftNs())),
-                queue -> {
-                    joined = queue.isApplied()
-                            ? Objects.requireNonNull(queue.after()).version()
-                            : joined;
-                    onQueue(queue);
-                    poll(null);
-                },
-                error -> {
-                    hasQueue = mayPass(error);
-                    poll(null);
-                });
+        enter(Step.JOINING);
+        group().joinAll(
+                        Math.max(1, leftNs()),
+                        join -> then(
+                                join,
+                                queue -> {
+                                    onQueue(queue);
+                                    poll();
+                                },
+                                error -> {
+                                    onQueueError(error);
+                                    poll();
+                                }));
     }
 
     private void pause() {
         if (leftNs() <= 0) {
             undoClaim();
-            end(Optional.empty());
+            end(Optional.empty(), null);
             return;
         }
-        final LeaseWaiter sibling = siblingAhead();
-        if (sibling != null) {
-            sibling.followers.removeIf(LeaseWaiter::hasEnded);
-            sibling.followers.add(this);
-            pollIn(leftNs());
+        final LeaseWaiter first = mayHold ? this : group().first();
+        if (first != this) {
+            // It was passed as dead, and is now behind another of its group.
+            follow();
+            passLead(first, null);
             return;
         }
         final long nowNs = env.nowNs();
         pace = Objects.requireNonNullElseGet(pace, LeasePace::new);
-        final long pauseNs = pace.pauseNs(ahead.size(), nowNs - holderSinceNs, nowNs, calls.roundTripNs());
+        final long pauseNs =
+                pace.pauseNs(ahead().size(), nowNs - position().holderSinceNs(), nowNs, calls.roundTripNs());
         pollAfter(Math.min(pauseNs, vacancy().longestPauseNs(graceNs())));
     }
 
-    /** The nearest waiter of this client that is ahead, or null. */
-    private @Nullable LeaseWaiter siblingAhead() {
-        for (int i = ahead.size() - 1; i >= 0 && !mayHold; i--) {
-            final LeaseWaiter other = siblings.find(ahead.get(i).id());
-            if (other != null && other.isQueued() && other.ticket < ticket) {
-                return other;
-            }
-        }
-        return null;
-    }
-
-    private void wakeFollowers() {
-        for (int i = 0; i < followers.size(); i++) {
-            final LeaseWaiter follower = followers.get(i);
-            if (follower.nextPoll != null) {
-                // It has read nothing meanwhile. Unless this one holds the lease, it must look up its place.
-                if (id.equals(holder)) {
-                    follower.onHolder(id);
-                } else {
-                    follower.mayBeSkipped = true;
-                }
-                follower.pollIn(0);
-            }
-        }
-        followers.clear();
-    }
-
     private void pollAfter(final long pauseNs) {
-        pollIn(Math.min(pauseNs - Math.floorMod(env.random(), pauseNs / 2 + 1), leftNs()));
+        pauseFor(Math.min(pauseNs - Math.floorMod(env.random(), pauseNs / 2 + 1), leftNs()), this::poll);
     }
 
-    private void pollIn(final long delayNs) {
-        calls.cancel(nextPoll);
-        nextPoll = calls.after(delayNs, () -> {
-            nextPoll = null;
-            poll(null);
-        });
+    private void pauseFor(final long delayNs, final Runnable next) {
+        enter(new WaiterStage.Paused(calls.after(delayNs, () -> guarded(next))));
     }
+
+    private void guarded(final Runnable step) {
+        try {
+            step.run();
+        } catch (final Throwable fault) {
+            fail(fault);
+        }
+    }
+
+    private void enter(final WaiterStage next) {
+        if (stage instanceof WaiterStage.Idle idle) {
+            calls.cancel(idle.timer());
+        }
+        stage = next;
+    }
+
+    // ---- claiming
 
     /** A claim, which with a read of the queue applies only if that has found no waiter. */
     private record Claim(LeaseHolder lease, @Nullable Operation queue) implements Change {
@@ -419,7 +447,12 @@ public final class LeaseWaiter {
         }
     }
 
-    private void claim(final @Nullable Operation queue) {
+    private void claim() {
+        claimUnlessQueued(null);
+    }
+
+    private void claimUnlessQueued(final @Nullable Operation queue) {
+        enter(Step.CLAIMING);
         final Claim claim = new Claim(new LeaseHolder(calls, key, value, request.ttlMs(), request.atLeastMs()), queue);
         final boolean mayHaveHeld = mayHold;
         mayHold = true;
@@ -438,22 +471,23 @@ public final class LeaseWaiter {
         if (!verdict.isApplied()) {
             onLease(verdict, claim.queue());
         } else if (lease.isHeld()) {
-            lease.begin(Objects.requireNonNull(verdict.after()), leave(ahead));
-            holder = id;
-            end(Optional.of(lease));
+            lease.begin(Objects.requireNonNull(verdict.after()), leaveAsHolder());
+            end(Optional.of(lease), verdict);
         } else {
             // The claim took most of the TTL. The next one renews it.
             pause();
         }
     }
 
-    private @Nullable Operation leave(final List<Place> skipped) {
+    /** Also removes the dead waiters that it has passed. */
+    private @Nullable Operation leaveAsHolder() {
+        final List<Place> skipped = position == null ? List.of() : position.ahead();
         if (!mayBeQueued && skipped.isEmpty()) {
             return null;
         }
         final List<UUID> ids = new ArrayList<>(List.of(id));
         skipped.forEach(place -> ids.add(place.id()));
-        return calls.runUrgently(queueKey, LeaseQueue.remove(ids), Long.MAX_VALUE);
+        return calls.leaveQueue(queueKey, LeaseQueue.remove(ids));
     }
 
     /** Only so that others need not wait for the TTL. */
@@ -461,7 +495,16 @@ public final class LeaseWaiter {
         return mayHold ? calls.runUrgently(key, LeaseHolder.free(value), Long.MAX_VALUE) : null;
     }
 
+    // ---- ending
+
     private void onError(final QuorateException error) {
+        group().onError();
+        if (!hasPlace() && group().tryDismiss(this)) {
+            // Its timeout may be too short, so it goes on alone.
+            group().remove(this);
+            passLead(group().first(), null);
+            group = null;
+        }
         if (mayPass(error) && leftNs() > 0) {
             pollAfter(graceNs() / Vacancy.LATE_SHARE);
         } else {
@@ -473,8 +516,9 @@ public final class LeaseWaiter {
         if (hasEnded()) {
             return;
         }
-        hasFailed = true;
-        // Cancel first, or the clean-up could overtake a claim or a join that waits in the backlog.
+        enter(Step.LEAVING);
+        group().remove(this);
+        // Cancel first, or the clean-up could overtake a claim that waits in the backlog.
         calls.cancelLast();
         LeaseCalls.whenEnded(onlyClaim, () -> cleanUp(error));
     }
@@ -486,32 +530,40 @@ public final class LeaseWaiter {
         final Timers.Timer timer = calls.after(CLEAN_UP_NS, () -> endBy(told));
         // Also ends a round that was only prepared, for which others would wait.
         final Operation undoing = undoClaim();
-        final Operation leaving = leave(List.of());
+        final Operation leaving = mayBeQueued ? calls.leaveQueue(queueKey, group().removalOf(id)) : null;
         final Runnable tell = () -> {
             calls.cancel(timer);
+            group().onRemovalEnded(id);
             endBy(told);
         };
         LeaseCalls.whenEnded(isInDoubt ? undoing : null, () -> LeaseCalls.whenEnded(leaving, tell));
     }
 
-    private void end(final Optional<LeaseHolder> lease) {
+    private void end(final Optional<LeaseHolder> lease, final @Nullable Verdict claim) {
         result.complete(lease);
-        retire();
+        retire(claim);
     }
 
     private void endBy(final Throwable error) {
-        result.completeExceptionally(error);
-        retire();
+        if (result.completeExceptionally(error)) {
+            retire(null);
+        }
     }
 
-    private void retire() {
-        calls.cancel(nextPoll);
-        siblings.remove(id);
-        wakeFollowers();
+    private void retire(final @Nullable Verdict claim) {
+        enter(Step.ENDED);
+        siblings.remove(this);
+        if (group != null) {
+            group.remove(this);
+        }
+        passLead(group != null && group.isLedBy(this) ? group.first() : null, claim);
+        // A future that its caller keeps refers to this waiter.
+        position = null;
+        onlyClaim = null;
     }
 
     private boolean hasEnded() {
-        return hasFailed || result.isDone();
+        return stage == Step.LEAVING || stage == Step.ENDED;
     }
 
     private static boolean mayPass(final QuorateException error) {
@@ -519,6 +571,7 @@ public final class LeaseWaiter {
     }
 
     private Operation read(final byte[] name) {
+        enter(Step.READING);
         return calls.run(name, Changes.GET, Long.MAX_VALUE);
     }
 
@@ -538,6 +591,24 @@ public final class LeaseWaiter {
         });
     }
 
+    private WaiterGroup group() {
+        if (group == null) {
+            group = new WaiterGroup(this, queueKey, env);
+        }
+        return group;
+    }
+
+    private QueuePosition position() {
+        if (position == null) {
+            position = new QueuePosition(id, env.nowNs());
+        }
+        return position;
+    }
+
+    private List<Place> ahead() {
+        return position().ahead();
+    }
+
     private Vacancy vacancy() {
         if (vacancy == null) {
             vacancy = new Vacancy(id);
@@ -549,7 +620,7 @@ public final class LeaseWaiter {
         return endNs - env.nowNs();
     }
 
-    private long graceNs() {
+    long graceNs() {
         return Math.max(SHORTEST_GRACE_NS, GRACE_ROUND_TRIPS * calls.roundTripNs());
     }
 }

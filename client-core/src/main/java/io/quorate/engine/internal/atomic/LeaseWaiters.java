@@ -1,46 +1,54 @@
 package io.quorate.engine.internal.atomic;
 
-import java.util.LinkedHashMap;
-import java.util.List;
+import io.quorate.quorum.internal.atomic.Chain;
+import java.util.Arrays;
 import java.util.Map;
-import java.util.UUID;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's open waits for leases. By it, they leave their queues when the client closes, and find each other in a queue.
+ * A client's open waits for leases. By it, they leave their queues when the client closes, and those for one lease find each other.
  *
  * <p><b>Threads.</b> Confined to the {@link Mailbox}, but for {@link #haveLeft}.
  */
 final class LeaseWaiters {
 
-    private final Map<UUID, LeaseWaiter> open = new LinkedHashMap<>();
-    private long tickets;
+    private final Chain<LeaseWaiter> open = new Chain<>();
+
+    /** By the name of the lease. */
+    private final Map<byte[], LeaseWaiter> leaders = new TreeMap<>(Arrays::compare);
+
     private boolean isClosing;
     private volatile boolean haveLeft;
 
-    void add(final UUID id, final LeaseWaiter waiter) {
-        open.put(id, waiter);
+    void add(final LeaseWaiter waiter) {
+        open.add(waiter);
     }
 
-    void remove(final UUID id) {
-        open.remove(id);
+    void remove(final LeaseWaiter waiter) {
+        open.remove(waiter);
         haveLeft = isClosing && open.isEmpty();
     }
 
+    /** Returns the leader that the lease has already, or null. */
     @Nullable
-    LeaseWaiter find(final UUID id) {
-        return open.get(id);
+    LeaseWaiter leadIfFirst(final byte[] name, final LeaseWaiter waiter) {
+        return leaders.putIfAbsent(name, waiter);
     }
 
-    /** Numbers the waiters, from 1, in the order in which they get their places. */
-    long nextTicket() {
-        return ++tickets;
+    /** Does nothing unless {@code from} is the leader. */
+    void passLead(final byte[] name, final LeaseWaiter from, final @Nullable LeaseWaiter to) {
+        if (to == null) {
+            leaders.remove(name, from);
+        } else {
+            leaders.replace(name, from, to);
+        }
     }
 
     void close() {
         isClosing = true;
         haveLeft = open.isEmpty();
-        List.copyOf(open.values()).forEach(waiter -> waiter.fail(AtomicErrors.closed()));
+        open.toList().forEach(waiter -> waiter.fail(AtomicErrors.closed()));
     }
 
     /** Whether all have ended since {@link #close}. */

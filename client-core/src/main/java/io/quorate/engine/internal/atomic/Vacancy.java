@@ -38,7 +38,7 @@ final class Vacancy {
     /** A nominee that has not claimed after so many grace periods is dead. */
     private static final int NOMINEE_PERIODS = 2;
 
-    private final UUID id;
+    private UUID id;
 
     /** The latest change of the lease, if the last read has found it free. */
     private @Nullable Version lastChange;
@@ -66,6 +66,12 @@ final class Vacancy {
 
     Vacancy(final UUID id) {
         this.id = id;
+    }
+
+    /** Another waiter goes on with the count. */
+    Vacancy passTo(final UUID next) {
+        id = next;
+        return this;
     }
 
     /** {@code sinceNs} have passed since the read before. */

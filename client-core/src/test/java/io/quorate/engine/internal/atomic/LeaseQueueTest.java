@@ -40,7 +40,7 @@ final class LeaseQueueTest {
                 queue = apply(LeaseQueue.remove(List.of(place.id())), queue);
                 model.removeIf(other -> other.id().equals(place.id()));
             } else {
-                queue = apply(LeaseQueue.join(place, nowMs), queue);
+                queue = apply(join(place, nowMs), queue);
                 if (model.stream().noneMatch(other -> other.id().equals(place.id()))) {
                     model.removeIf(other -> other.untilMs() <= nowMs);
                     model.add(place);
@@ -61,7 +61,7 @@ final class LeaseQueueTest {
             final Entry other = new Entry(new byte[length], Version.NONE, 0);
             random.nextBytes(other.value());
 
-            assertNull(LeaseQueue.join(new Place(id, 1), 0).editOf(other), "seed " + seed);
+            assertNull(join(new Place(id, 1), 0).editOf(other), "seed " + seed);
             assertNull(LeaseQueue.remove(List.of(id)).editOf(other), "seed " + seed);
         }
     }
@@ -71,7 +71,7 @@ final class LeaseQueueTest {
         assertArrayEquals(HexFormat.of().parseHex("6bff7175657565"), LeaseQueue.keyOf(new byte[] {'k'}));
         assertArrayEquals(
                 HexFormat.of().parseHex("514c5101" + "0000000000000001" + "0000000000000002" + "0000000000000003"),
-                apply(LeaseQueue.join(new Place(new UUID(1, 2), 3), 0), null).value());
+                apply(join(new Place(new UUID(1, 2), 3), 0), null).value());
     }
 
     @Test
@@ -81,13 +81,13 @@ final class LeaseQueueTest {
         Entry queue = null;
         for (int i = 0; i < 10; i++) {
             places.add(new Place(new UUID(seed, i), 100));
-            queue = apply(LeaseQueue.join(places.get(i), 0), queue);
+            queue = apply(join(places.get(i), 0), queue);
         }
         final int[] live = random.ints(5, 1, places.size()).toArray();
         for (final int i : live) {
             queue = apply(LeaseQueue.nominate(places.get(i).id(), freed, places.subList(0, i), null), queue);
         }
-        queue = apply(LeaseQueue.join(new Place(new UUID(seed, 10), 100), 50), queue);
+        queue = apply(join(new Place(new UUID(seed, 10), 100), 50), queue);
 
         final UUID first = places.get(Arrays.stream(live).min().orElseThrow()).id();
         assertEquals(first, LeaseQueue.nomineeFor(freed, LeaseQueue.decode(queue)), "seed " + seed);
@@ -107,5 +107,19 @@ final class LeaseQueueTest {
 
         assertEquals(name.length, first.length);
         assertFalse(Arrays.equals(first, LeaseQueue.keyOf(name)));
+    }
+
+    @Test
+    void shouldLeaveAWaiterOutWhenItHasEndedBeforeItsJoin() {
+        final Place ended = new Place(new UUID(1, 1), 9);
+        final Place waiting = new Place(new UUID(1, 2), 9);
+
+        assertEquals(
+                List.of(waiting),
+                LeaseQueue.decode(apply(LeaseQueue.join(List.of(ended, waiting), waiting.id()::equals, 0), null)));
+    }
+
+    private static Change join(final Place place, final long nowMs) {
+        return LeaseQueue.join(List.of(place), id -> true, nowMs);
     }
 }

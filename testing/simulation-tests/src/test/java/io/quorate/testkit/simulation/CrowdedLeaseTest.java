@@ -214,6 +214,74 @@ final class CrowdedLeaseTest {
         assertEquals(26, (double) (crowd.count(11, Counter.ATOMIC_PHASES) - before), 6);
     }
 
+    @Test
+    void shouldPollAsOneAndKeepTheirOrderWhenWaitersExceedTheQueue() {
+        final LeaseHolder first = take(0);
+        final List<Integer> order = new ArrayList<>();
+        IntStream.range(0, 1_050)
+                .forEach(number -> crowd.then(crowd.acquire(1, LONG_NS), (won, error) -> {
+                    order.add(number);
+                    won.orElseThrow().release(none -> {});
+                }));
+        final var hasty = Stream.generate(() -> crowd.acquire(1, 5 * SECOND_NS))
+                .limit(9_000)
+                .toList();
+        crowd.run(10 * SECOND_NS);
+
+        assertTrue(crowd.count(1, Counter.ATOMIC_GETS) + crowd.count(1, Counter.ATOMIC_WRITES) < 300);
+        assertTrue(hasty.stream().allMatch(wait -> wait.isDone() && wait.join().isEmpty()));
+        crowd.await(release(first));
+        crowd.await(() -> order.size() == 1_050);
+        assertEquals(IntStream.range(0, 1_050).boxed().toList(), order);
+    }
+
+    @Test
+    void shouldKeepTheOrderOfTheCallsWhenClientsHaveSeveralWaiters() {
+        LeaseHolder holder = take(0);
+        for (final var next : queue(LONG_NS, 1, 2, 1, 1, 3, 2, 1, 2, 2, 3, 1)) {
+            crowd.await(release(holder));
+            assertEquals(0, secondsUntilHeld(next), 0.6);
+            holder = next.join().orElseThrow();
+        }
+    }
+
+    @Test
+    void shouldLetTheNextOfItsClientLeadWhenAWaiterWasPassed() {
+        final LeaseHolder first = take(0);
+        final var waits = queue(LONG_NS, 1, 2, 1, 3);
+        crowd.cut(1, 1);
+        crowd.await(release(first));
+        LeaseHolder holder = crowd.await(waits.get(1)).orElseThrow();
+        crowd.cut(1, -1);
+        crowd.run(10 * SECOND_NS);
+
+        for (final int next : List.of(2, 3, 0)) {
+            crowd.await(release(holder));
+            assertEquals(0, secondsUntilHeld(waits.get(next)), 0.6);
+            holder = waits.get(next).join().orElseThrow();
+        }
+    }
+
+    @Test
+    void shouldFailAFollowerWhenTheClusterIsAwayAtTheEndOfItsWait() {
+        take(0);
+        queue(LONG_NS, 1);
+        final var follower = queue(5 * SECOND_NS, 1).get(0);
+        crowd.cut(1, 1);
+        crowd.await(follower::isDone);
+
+        assertTrue(follower.isCompletedExceptionally());
+    }
+
+    @Test
+    void shouldServeAFollowerWhenItsLeadersTimeoutIsTooShort() {
+        final var unused = crowd.engine(0)
+                .newWaiter(Crowd.KEY, new LeaseWaiter.Request(10_000, 0, LONG_NS, crowd.roundTripNs / 10, null))
+                .start();
+
+        assertEquals(0, secondsUntilHeld(crowd.acquire(0, LONG_NS)), 5);
+    }
+
     private Crowd crowd = new Crowd(5, 10, 0);
 
     private LeaseHolder take(final int client) {
