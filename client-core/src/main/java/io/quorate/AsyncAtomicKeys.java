@@ -1,8 +1,8 @@
 package io.quorate;
 
-import io.quorate.call.internal.CallFuture;
+import static io.quorate.ApiFutures.started;
+
 import io.quorate.error.InDoubtException;
-import io.quorate.error.ValidationException;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.version.Version;
 import java.time.Duration;
@@ -10,9 +10,11 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Immutable and thread-safe; never blocks. Futures complete on a thread that the client needs, or within
  * any thread's atomic call, so callbacks must take no locks unless the {@linkplain #with options} have an executor.
  * Changes of one key that one thread starts in a row are applied in that
- * order, unless they fail.
+ * order, unless they fail or belong to a batch.
  *
  * <p><b>Errors.</b> Futures fail with what the blocking calls throw. Cancelling one stops its operation, which may have
  * been applied. That error is not retryable, and may have no attempts to ask {@code fateOf} about.
@@ -69,6 +71,16 @@ public final class AsyncAtomicKeys {
     }
 
     /**
+     * Like {@link AtomicKeys#asCache}.
+     *
+     * @return the view
+     * @since 0.7.0
+     */
+    public AsyncAtomicKeys asCache() {
+        return new AsyncAtomicKeys(calls.asCache());
+    }
+
+    /**
      * Returns a view with another timeout or executor.
      *
      * @param options settings for its calls
@@ -105,7 +117,7 @@ public final class AsyncAtomicKeys {
      * @return a future of one result or error per key, in the order given
      */
     public CompletableFuture<Map<String, KeyResult<AtomicValue>>> getAll(final Collection<String> keys) {
-        return AtomicGets.ofText(calls, keys).start(AtomicGets::toMap);
+        return calls.batches().getAll(TextEntries.of(keys));
     }
 
     /**
@@ -115,7 +127,7 @@ public final class AsyncAtomicKeys {
      * @return a future of one result or error per key, in the order given
      */
     public CompletableFuture<List<KeyResult<AtomicValue>>> getAllBytes(final List<byte[]> keys) {
-        return AtomicGets.ofBytes(calls, keys).start(AtomicGets::toList);
+        return calls.batches().getAll(ByteEntries.copyOf(keys));
     }
 
     /**
@@ -138,6 +150,18 @@ public final class AsyncAtomicKeys {
      */
     public CompletableFuture<AtomicResult> put(final byte[] key, final byte[] value) {
         return calls.put(key.clone(), value.clone(), UnaryOperator.identity());
+    }
+
+    /**
+     * Like {@link AtomicKeys#put(String, String)}, for a string key and a value of bytes.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return whether it was applied, and the values before and after
+     * @since 0.7.0
+     */
+    public CompletableFuture<AtomicResult> putBytes(final String key, final byte[] value) {
+        return started(() -> calls.put(calls.key(key), value.clone(), UnaryOperator.identity()));
     }
 
     /**
@@ -187,6 +211,81 @@ public final class AsyncAtomicKeys {
     }
 
     /**
+     * Like {@link AtomicKeys#set(String, String)}, for a string key and a value of bytes.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return the version of the value
+     * @since 0.7.0
+     */
+    public CompletableFuture<Version> setBytes(final String key, final byte[] value) {
+        return started(() -> calls.set(calls.key(key), value.clone()));
+    }
+
+    /**
+     * Like {@link #setBytes(String, byte[])}, with a TTL in place of this view's.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @param ttl 1 ms to 100 years
+     * @return the version of the value
+     * @since 0.7.0
+     */
+    public CompletableFuture<Version> setBytes(final String key, final byte[] value, final Duration ttl) {
+        return withTtl(ttl).setBytes(key, value);
+    }
+
+    /**
+     * Like {@link AtomicKeys#setAll(Map)}.
+     *
+     * @param entries keys and their values
+     * @return one version or error per key, in the order given
+     * @since 0.7.0
+     */
+    public CompletableFuture<Map<String, KeyResult<Version>>> setAll(final Map<String, String> entries) {
+        return calls.batches().setAll(TextEntries.of(entries));
+    }
+
+    /**
+     * Like {@link #setAll(Map)}, with a TTL in place of this view's. It begins when each key is written.
+     *
+     * @param entries keys and their values
+     * @param ttl 1 ms to 100 years
+     * @return one version or error per key, in the order given
+     * @since 0.7.0
+     */
+    public CompletableFuture<Map<String, KeyResult<Version>>> setAll(
+            final Map<String, String> entries, final Duration ttl) {
+        return withTtl(ttl).setAll(entries);
+    }
+
+    /**
+     * Like {@link #setAll(Map)}, for bytes.
+     *
+     * @param keys the keys
+     * @param values one per key, in the same order
+     * @return one version or error per key, in the order given
+     * @since 0.7.0
+     */
+    public CompletableFuture<List<KeyResult<Version>>> setAllBytes(final List<byte[]> keys, final List<byte[]> values) {
+        return calls.batches().setAll(ByteEntries.copyOf(keys, values));
+    }
+
+    /**
+     * Like {@link #setAll(Map, Duration)}, for bytes.
+     *
+     * @param keys the keys
+     * @param values one per key, in the same order
+     * @param ttl 1 ms to 100 years
+     * @return one version or error per key, in the order given
+     * @since 0.7.0
+     */
+    public CompletableFuture<List<KeyResult<Version>>> setAllBytes(
+            final List<byte[]> keys, final List<byte[]> values, final Duration ttl) {
+        return withTtl(ttl).setAllBytes(keys, values);
+    }
+
+    /**
      * Like {@link AtomicKeys#putIfAbsent(String, String)}.
      *
      * @param key text, encoded as UTF-8
@@ -206,6 +305,18 @@ public final class AsyncAtomicKeys {
      */
     public CompletableFuture<AtomicResult> putIfAbsent(final byte[] key, final byte[] value) {
         return calls.put(key.clone(), value.clone(), Changes::ifAbsent);
+    }
+
+    /**
+     * Like {@link AtomicKeys#putIfAbsent(String, String)}, for a string key and a value of bytes.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return whether it was applied, and the values before and after
+     * @since 0.7.0
+     */
+    public CompletableFuture<AtomicResult> putBytesIfAbsent(final String key, final byte[] value) {
+        return started(() -> calls.put(calls.key(key), value.clone(), Changes::ifAbsent));
     }
 
     /**
@@ -230,6 +341,19 @@ public final class AsyncAtomicKeys {
      */
     public CompletableFuture<AtomicResult> replace(final byte[] key, final byte[] value, final Version expected) {
         return calls.put(key.clone(), value.clone(), put -> Changes.ifVersion(expected, put));
+    }
+
+    /**
+     * Like {@link AtomicKeys#replace(String, String, Version)}, for a string key and a value of bytes.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @param expected the version that the value must have
+     * @return whether it was applied, and the values before and after
+     * @since 0.7.0
+     */
+    public CompletableFuture<AtomicResult> replaceBytes(final String key, final byte[] value, final Version expected) {
+        return started(() -> calls.put(calls.key(key), value.clone(), put -> Changes.ifVersion(expected, put)));
     }
 
     /**
@@ -272,6 +396,28 @@ public final class AsyncAtomicKeys {
      */
     public CompletableFuture<AtomicResult> delete(final byte[] key, final Version expected) {
         return calls.change(key.clone(), null, Changes.ifVersion(expected, Changes.DELETE));
+    }
+
+    /**
+     * Like {@link AtomicKeys#deleteAll}.
+     *
+     * @param keys text, encoded as UTF-8; duplicates are deleted once
+     * @return for each key in the order given, whether it had a value, or its error
+     * @since 0.7.0
+     */
+    public CompletableFuture<Map<String, KeyResult<Boolean>>> deleteAll(final Collection<String> keys) {
+        return calls.batches().deleteAll(TextEntries.of(keys));
+    }
+
+    /**
+     * Like {@link #deleteAll}, for bytes.
+     *
+     * @param keys the keys
+     * @return for each key in the order given, whether it had a value, or its error
+     * @since 0.7.0
+     */
+    public CompletableFuture<List<KeyResult<Boolean>>> deleteAllBytes(final List<byte[]> keys) {
+        return calls.batches().deleteAll(ByteEntries.copyOf(keys));
     }
 
     /**
@@ -362,9 +508,38 @@ public final class AsyncAtomicKeys {
     }
 
     /**
+     * Like {@link AtomicKeys#withLease}. The lease is released when the stage that the work returns has ended, or when the work throws.
+     * The future ends after that release.
+     *
+     * <p>If you cancel this future or a stage behind it, or let it time out, the wait ends. Work that has begun runs on, and keeps the lease to its
+     * end. So put a timeout on this future, not on the stage that the work returns.
+     *
+     * @param <T> the result of the work
+     * @param name the name of the lease
+     * @param ttl 100 ms to 24 hours: how soon others get the lease if this process dies
+     * @param wait 0 to 24 hours
+     * @param work runs at most once. It must not block, unless the {@linkplain #with options} have an executor for it. If that refuses it, the
+     *     future fails
+     * @return the result of the work, or its failure, or a {@link io.quorate.error.LeaseNotAcquiredException}
+     * @since 0.7.0
+     */
+    public <T extends @Nullable Object> CompletableFuture<T> withLease(
+            final String name,
+            final Duration ttl,
+            final Duration wait,
+            final Function<Lease, ? extends CompletionStage<T>> work) {
+        Objects.requireNonNull(work, "work");
+        return new LeaseRequest(calls, name, ttl, wait, Duration.ZERO).run(work);
+    }
+
+    /**
      * Like {@link AtomicKeys#acquire(String, Duration, Duration)}. The wait takes no thread. If you cancel or complete this future
      * or a stage behind it, as {@code orTimeout} does, the wait ends, and a lease that it has won meanwhile is released. If {@code cancel}
      * returns false, the future's lease is yours to close.
+     *
+     * <p>Prefer {@link #withLease}. Here a chain of stages can lose the lease, which is then renewed until the client closes. The client
+     * releases it only if every stage directly behind this future was skipped, and had no other input.
+     * Otherwise it warns once the lease is unreachable.
      *
      * @param name the atomic key that stands for the lease; write it in no other way
      * @param ttl how long the lease outlasts its last renewal, 100 ms to 24 hours
@@ -410,12 +585,16 @@ public final class AsyncAtomicKeys {
         return started(() -> calls.holderOf(name));
     }
 
-    /** Text that cannot be encoded fails the future, like any other invalid key or value. */
-    private static <T> CompletableFuture<T> started(final Supplier<CallFuture<T>> start) {
-        try {
-            return start.get();
-        } catch (final ValidationException invalid) {
-            return CompletableFuture.failedFuture(invalid);
-        }
+    /**
+     * Like {@link AtomicKeys#map}.
+     *
+     * @param <V> the type of its values
+     * @param name the prefix of its keys; not empty, and without a slash
+     * @param codec encodes and decodes the values
+     * @return the map
+     * @since 0.7.0
+     */
+    public <V> AsyncAtomicMap<V> map(final String name, final Codec<V> codec) {
+        return new AsyncAtomicKeyMap<>(calls, new MapFormat<>(name, codec));
     }
 }

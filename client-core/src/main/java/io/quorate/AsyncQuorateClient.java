@@ -1,12 +1,12 @@
 package io.quorate;
 
-import io.quorate.error.ValidationException;
+import static io.quorate.ApiFutures.started;
+
 import io.quorate.version.Version;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
  * The future-based API of a {@link QuorateClient}.
@@ -39,6 +39,19 @@ public final class AsyncQuorateClient {
     }
 
     /**
+     * Like {@link QuorateClient#map}.
+     *
+     * @param <V> the type of its values
+     * @param name the prefix of its keys; not empty, and without a slash
+     * @param codec encodes and decodes the values
+     * @return the map
+     * @since 0.7.0
+     */
+    public <V> AsyncQuorateMap<V> map(final String name, final Codec<V> codec) {
+        return new AsyncPlainKeyMap<>(this, new MapFormat<>(name, codec));
+    }
+
+    /**
      * Reads a key.
      *
      * @param key text, encoded as UTF-8
@@ -56,7 +69,7 @@ public final class AsyncQuorateClient {
      * @return a future of the value, if any, and its version
      */
     public CompletableFuture<GetResult> get(final String key, final CallOptions options) {
-        return encoding(() -> get(futures.calls().encode("key", key), options));
+        return started(() -> get(futures.calls().encode("key", key), options));
     }
 
     /**
@@ -100,7 +113,7 @@ public final class AsyncQuorateClient {
      * @return a future of the new version and the previous state
      */
     public CompletableFuture<PutResult> put(final String key, final String value, final CallOptions options) {
-        return encoding(
+        return started(
                 () -> put(futures.calls().encode("key", key), futures.calls().encode("value", value), options));
     }
 
@@ -128,6 +141,31 @@ public final class AsyncQuorateClient {
     }
 
     /**
+     * Writes bytes under a string key.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return the version, and what it has replaced
+     * @since 0.7.0
+     */
+    public CompletableFuture<PutResult> putBytes(final String key, final byte[] value) {
+        return putBytes(key, value, CallOptions.DEFAULT);
+    }
+
+    /**
+     * Writes bytes under a string key.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @param options timeout, executor, and whether to return the previous value
+     * @return the version, and what it has replaced
+     * @since 0.7.0
+     */
+    public CompletableFuture<PutResult> putBytes(final String key, final byte[] value, final CallOptions options) {
+        return started(() -> put(futures.calls().encode("key", key), value, options));
+    }
+
+    /**
      * Deletes a key by writing a tombstone.
      *
      * @param key text, encoded as UTF-8
@@ -145,7 +183,7 @@ public final class AsyncQuorateClient {
      * @return a future of the tombstone's version and the previous state
      */
     public CompletableFuture<DeleteResult> delete(final String key, final CallOptions options) {
-        return encoding(() -> delete(futures.calls().encode("key", key), options));
+        return started(() -> delete(futures.calls().encode("key", key), options));
     }
 
     /**
@@ -180,7 +218,7 @@ public final class AsyncQuorateClient {
      * @throws IllegalArgumentException if no client can have created this version
      */
     public CompletableFuture<Fate> fateOf(final String key, final Version version, final CallOptions options) {
-        return encoding(() -> fateOf(futures.calls().encode("key", key), version, options));
+        return started(() -> fateOf(futures.calls().encode("key", key), version, options));
     }
 
     /**
@@ -196,7 +234,7 @@ public final class AsyncQuorateClient {
      */
     public CompletableFuture<PutResult> resume(
             final String key, final String value, final Version version, final CallOptions options) {
-        return encoding(() ->
+        return started(() ->
                 resume(futures.calls().encode("key", key), futures.calls().encode("value", value), version, options));
     }
 
@@ -245,6 +283,28 @@ public final class AsyncQuorateClient {
     }
 
     /**
+     * Like {@link QuorateClient#newVersion(String)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @return a version for one write
+     * @since 0.7.0
+     */
+    public CompletableFuture<Version> newVersion(final String key) {
+        return started(() -> newVersion(futures.calls().encode("key", key)));
+    }
+
+    /**
+     * Like {@link QuorateClient#newVersion(String)}, for bytes.
+     *
+     * @param key bytes
+     * @return a version for one write
+     * @since 0.7.0
+     */
+    public CompletableFuture<Version> newVersion(final byte[] key) {
+        return futures.newVersion(key.clone());
+    }
+
+    /**
      * Makes every replica of a key discard a version that a wrong clock dated far into the future, where it would beat
      * every later write. The value from before that version is lost too, unless a replica still has it.
      *
@@ -274,6 +334,17 @@ public final class AsyncQuorateClient {
     }
 
     /**
+     * Like {@link #getAll(Collection, CallOptions)}, with the default options.
+     *
+     * @param keys the keys
+     * @return one result or error per key, in the order given
+     * @since 0.7.0
+     */
+    public CompletableFuture<Map<String, KeyResult<GetResult>>> getAll(final Collection<String> keys) {
+        return getAll(keys, CallOptions.DEFAULT);
+    }
+
+    /**
      * Reads many keys, a bounded number at a time.
      *
      * @param keys bytes
@@ -295,6 +366,17 @@ public final class AsyncQuorateClient {
     public CompletableFuture<Map<String, KeyResult<PutResult>>> putAll(
             final Map<String, String> entries, final CallOptions options) {
         return futures.putAllText(entries, options);
+    }
+
+    /**
+     * Like {@link #putAll(Map, CallOptions)}, with the default options.
+     *
+     * @param entries keys and their values
+     * @return one result or error per key, in the order given
+     * @since 0.7.0
+     */
+    public CompletableFuture<Map<String, KeyResult<PutResult>>> putAll(final Map<String, String> entries) {
+        return putAll(entries, CallOptions.DEFAULT);
     }
 
     /**
@@ -323,6 +405,17 @@ public final class AsyncQuorateClient {
     }
 
     /**
+     * Like {@link #deleteAll(Collection, CallOptions)}, with the default options.
+     *
+     * @param keys the keys
+     * @return one result or error per key, in the order given
+     * @since 0.7.0
+     */
+    public CompletableFuture<Map<String, KeyResult<DeleteResult>>> deleteAll(final Collection<String> keys) {
+        return deleteAll(keys, CallOptions.DEFAULT);
+    }
+
+    /**
      * Deletes many keys, a bounded number at a time. Not atomic: each delete succeeds or fails on its own, in any order.
      *
      * @param keys bytes
@@ -332,14 +425,5 @@ public final class AsyncQuorateClient {
     public CompletableFuture<List<KeyResult<DeleteResult>>> deleteAllBytes(
             final List<byte[]> keys, final CallOptions options) {
         return futures.deleteAll(keys, options);
-    }
-
-    /** Fails the future if text cannot be encoded, as for any other invalid key or value. */
-    private static <T> CompletableFuture<T> encoding(final Supplier<CompletableFuture<T>> call) {
-        try {
-            return call.get();
-        } catch (final ValidationException invalid) {
-            return CompletableFuture.failedFuture(invalid);
-        }
     }
 }

@@ -116,17 +116,15 @@ record AtomicCalls(
 
     /** A thread that waits needs no executor. */
     AtomicCalls blocking() {
-        return new AtomicCalls(
-                calls,
-                CallOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs())),
-                ttl,
-                WhenFull.WAIT,
-                leaseText,
-                purpose);
+        return new AtomicCalls(calls, options.withoutExecutor(), ttl, WhenFull.WAIT, leaseText, purpose);
     }
 
     long timeoutNs() {
         return options.timeoutNsOr(calls.requestTimeoutNs());
+    }
+
+    AtomicBatches batches() {
+        return new AtomicBatches(this);
     }
 
     AtomicEngine engine() {
@@ -176,7 +174,15 @@ record AtomicCalls(
         return change(key, null, engine().guarded(updateBy(function)));
     }
 
-    Change updateBy(final UnaryOperator<byte @Nullable []> function) {
+    /** An update whose function also depends on the version of the present value. */
+    CallFuture<AtomicResult> updateVersioned(
+            final byte[] key, final Function<@Nullable Version, UnaryOperator<byte @Nullable []>> function) {
+        final Change change = present -> updateBy(function.apply(present == null ? null : present.version()))
+                .editOf(present);
+        return change(key, null, engine().guarded(change));
+    }
+
+    private Change updateBy(final UnaryOperator<byte @Nullable []> function) {
         return Changes.update(function, ttl, engine()::invalid);
     }
 
@@ -304,7 +310,7 @@ record AtomicCalls(
         }
     }
 
-    private static AtomicValue valueOf(final @Nullable Entry entry) {
+    static AtomicValue valueOf(final @Nullable Entry entry) {
         if (entry == null) {
             return AtomicValue.ABSENT;
         }

@@ -1,11 +1,7 @@
 package io.quorate;
 
-import io.quorate.error.ErrorDetails;
-import io.quorate.error.Outcome;
-import io.quorate.error.UndecodableValueException;
-import io.quorate.validation.KeyText;
-import java.util.List;
-import java.util.Objects;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +17,7 @@ record AtomicKeyMap<V>(AtomicKeys keys, MapFormat<V> format) implements AtomicMa
 
     @Override
     public Optional<V> get(final String key) {
-        return decode(key, keys.get(format.key(key)));
+        return format.decode(key, keys.get(format.key(key)));
     }
 
     @Override
@@ -46,24 +42,32 @@ record AtomicKeyMap<V>(AtomicKeys keys, MapFormat<V> format) implements AtomicMa
 
     @Override
     public Optional<V> update(final String key, final UnaryOperator<@Nullable V> function) {
-        Objects.requireNonNull(function, "function");
-        final AtomicResult result = keys.updateVersioned(format.key(key), version -> bytes -> {
-            final V next = function.apply(format.decode(key, bytes, version).orElse(null));
-            return next == null ? null : format.encodeReadable(key, next);
-        });
-        try {
-            return decode(key, result.value());
-        } catch (final UndecodableValueException e) {
-            // Only an inconsistent codec fails here: it decoded the same bytes before the write.
-            throw new UndecodableValueException(
-                    "the update of key \"" + KeyText.of(format.key(key))
-                            + "\" was applied, but then its codec failed: do not repeat it",
-                    e.key(),
-                    new ErrorDetails(Outcome.INDETERMINATE, result.value().version(), false, List.of(), e.getCause()));
-        }
+        return format.decodeUpdate(
+                key,
+                keys.call("update", calls -> calls.updateVersioned(format.key(key), format.onBytes(key, function))));
     }
 
-    private Optional<V> decode(final String key, final AtomicValue value) {
-        return format.decode(key, value.bytes(), value.version());
+    @Override
+    public Map<String, V> getAll(final Collection<String> names) {
+        final MapBatch<V> batch = new MapBatch<>(format, names);
+        return batch.atomicValues(keys.call("getAll", calls -> calls.batches().getAllForMap(batch.entries())));
+    }
+
+    @Override
+    public void putAll(final Map<String, V> entries) {
+        final MapBatch<V> batch = new MapBatch<>(format, entries);
+        batch.checkWrites(keys.call("putAll", calls -> calls.batches().putAll(batch.entries())));
+    }
+
+    @Override
+    public void setAll(final Map<String, V> entries) {
+        final MapBatch<V> batch = new MapBatch<>(format, entries);
+        batch.checkWrites(keys.call("setAll", calls -> calls.batches().setAll(batch.entries())));
+    }
+
+    @Override
+    public void deleteAll(final Collection<String> names) {
+        final MapBatch<V> batch = new MapBatch<>(format, names);
+        batch.checkWrites(keys.call("deleteAll", calls -> calls.batches().deleteAll(batch.entries())));
     }
 }

@@ -4,7 +4,6 @@ import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.CallFuture;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
-import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.version.Version;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -139,13 +139,14 @@ public final class AtomicKeys {
 
     /**
      * Reads many keys, with one round trip for as many as the client's batch concurrency. It is no snapshot: each key is read
-     * at its own instant. The timeout covers the whole call. A failed key does not make it throw.
+     * at its own instant. The timeout covers the whole call, unless it is {@linkplain CallOptions#withTimeoutPerKey per key}. Keys whose
+     * replicas hang hold up no others. A failed key does not make it throw.
      *
      * @param keys text, encoded as UTF-8; duplicates are read once
      * @return one result or error per key, in the order given
      */
     public Map<String, KeyResult<AtomicValue>> getAll(final Collection<String> keys) {
-        return AtomicGets.ofText(calls, keys).await(blocking, "getAll").toMap();
+        return await("getAll", () -> calls.batches().getAll(TextEntries.of(keys)));
     }
 
     /**
@@ -155,7 +156,7 @@ public final class AtomicKeys {
      * @return one result or error per key, in the order given
      */
     public List<KeyResult<AtomicValue>> getAllBytes(final List<byte[]> keys) {
-        return AtomicGets.ofBytes(calls, keys).await(blocking, "getAllBytes").toList();
+        return await("getAllBytes", () -> calls.batches().getAll(ByteEntries.copyOf(keys)));
     }
 
     /**
@@ -178,6 +179,18 @@ public final class AtomicKeys {
      */
     public AtomicResult put(final byte[] key, final byte[] value) {
         return await("put", () -> calls.put(key.clone(), value.clone(), UnaryOperator.identity()));
+    }
+
+    /**
+     * Like {@link #put(String, String)}, for a string key and a value of bytes.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return whether it was applied, and the values before and after
+     * @since 0.7.0
+     */
+    public AtomicResult putBytes(final String key, final byte[] value) {
+        return await("putBytes", () -> calls.put(calls.key(key), value.clone(), UnaryOperator.identity()));
     }
 
     /**
@@ -236,6 +249,82 @@ public final class AtomicKeys {
     }
 
     /**
+     * Like {@link #set(String, String)}, for a string key and a value of bytes.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return the version of the value
+     * @since 0.7.0
+     */
+    public Version setBytes(final String key, final byte[] value) {
+        return await("setBytes", () -> calls.set(calls.key(key), value.clone()));
+    }
+
+    /**
+     * Like {@link #setBytes(String, byte[])}, with a TTL in place of this view's.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @param ttl 1 ms to 100 years
+     * @return the version of the value
+     * @since 0.7.0
+     */
+    public Version setBytes(final String key, final byte[] value, final Duration ttl) {
+        return withTtl(ttl).setBytes(key, value);
+    }
+
+    /**
+     * Writes many keys by {@link #set(String, String)}, a bounded number at a time. It is no transaction: each key succeeds or fails on its
+     * own, in any order. A failed key does not make it throw. Each key gets the whole request timeout, unless this view has
+     * {@linkplain CallOptions#withTimeout one for the call}.
+     *
+     * @param entries keys and their values
+     * @return one version or error per key, in the order given
+     * @since 0.7.0
+     */
+    public Map<String, KeyResult<Version>> setAll(final Map<String, String> entries) {
+        return await("setAll", () -> calls.batches().setAll(TextEntries.of(entries)));
+    }
+
+    /**
+     * Like {@link #setAll(Map)}, with a TTL in place of this view's. It begins when each key is written.
+     *
+     * @param entries keys and their values
+     * @param ttl 1 ms to 100 years
+     * @return one version or error per key, in the order given
+     * @since 0.7.0
+     */
+    public Map<String, KeyResult<Version>> setAll(final Map<String, String> entries, final Duration ttl) {
+        return withTtl(ttl).setAll(entries);
+    }
+
+    /**
+     * Like {@link #setAll(Map)}, for bytes.
+     *
+     * @param keys the keys
+     * @param values one per key, in the same order
+     * @return one version or error per key, in the order given
+     * @since 0.7.0
+     */
+    public List<KeyResult<Version>> setAllBytes(final List<byte[]> keys, final List<byte[]> values) {
+        return await("setAllBytes", () -> calls.batches().setAll(ByteEntries.copyOf(keys, values)));
+    }
+
+    /**
+     * Like {@link #setAll(Map, Duration)}, for bytes.
+     *
+     * @param keys the keys
+     * @param values one per key, in the same order
+     * @param ttl 1 ms to 100 years
+     * @return one version or error per key, in the order given
+     * @since 0.7.0
+     */
+    public List<KeyResult<Version>> setAllBytes(
+            final List<byte[]> keys, final List<byte[]> values, final Duration ttl) {
+        return withTtl(ttl).setAllBytes(keys, values);
+    }
+
+    /**
      * Writes a value if the key has none.
      *
      * @param key text, encoded as UTF-8
@@ -255,6 +344,18 @@ public final class AtomicKeys {
      */
     public AtomicResult putIfAbsent(final byte[] key, final byte[] value) {
         return await("putIfAbsent", () -> calls.put(key.clone(), value.clone(), Changes::ifAbsent));
+    }
+
+    /**
+     * Like {@link #putIfAbsent(String, String)}, for a string key and a value of bytes.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return whether it was applied, and the values before and after
+     * @since 0.7.0
+     */
+    public AtomicResult putBytesIfAbsent(final String key, final byte[] value) {
+        return await("putBytesIfAbsent", () -> calls.put(calls.key(key), value.clone(), Changes::ifAbsent));
     }
 
     /**
@@ -281,6 +382,21 @@ public final class AtomicKeys {
      */
     public AtomicResult replace(final byte[] key, final byte[] value, final Version expected) {
         return await("replace", () -> calls.put(key.clone(), value.clone(), put -> Changes.ifVersion(expected, put)));
+    }
+
+    /**
+     * Like {@link #replace(String, String, Version)}, for a string key and a value of bytes.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @param expected the version that the value must have
+     * @return whether it was applied, and the values before and after
+     * @since 0.7.0
+     */
+    public AtomicResult replaceBytes(final String key, final byte[] value, final Version expected) {
+        return await(
+                "replaceBytes",
+                () -> calls.put(calls.key(key), value.clone(), put -> Changes.ifVersion(expected, put)));
     }
 
     /**
@@ -323,6 +439,28 @@ public final class AtomicKeys {
      */
     public AtomicResult delete(final byte[] key, final Version expected) {
         return await("delete", () -> calls.change(key.clone(), null, Changes.ifVersion(expected, Changes.DELETE)));
+    }
+
+    /**
+     * Deletes many keys, in the way that {@link #setAll(Map)} writes them. It keeps no previous values.
+     *
+     * @param keys text, encoded as UTF-8; duplicates are deleted once
+     * @return for each key in the order given, whether it had a value, or its error
+     * @since 0.7.0
+     */
+    public Map<String, KeyResult<Boolean>> deleteAll(final Collection<String> keys) {
+        return await("deleteAll", () -> calls.batches().deleteAll(TextEntries.of(keys)));
+    }
+
+    /**
+     * Like {@link #deleteAll}, for bytes.
+     *
+     * @param keys the keys
+     * @return for each key in the order given, whether it had a value, or its error
+     * @since 0.7.0
+     */
+    public List<KeyResult<Boolean>> deleteAllBytes(final List<byte[]> keys) {
+        return await("deleteAllBytes", () -> calls.batches().deleteAll(ByteEntries.copyOf(keys)));
     }
 
     /**
@@ -419,6 +557,32 @@ public final class AtomicKeys {
     }
 
     /**
+     * Runs work under a lease, on this thread. The lease is renewed meanwhile, and released when the work has returned or thrown. Read what a
+     * {@link Lease} cannot promise: if it is lost, the work is not stopped.
+     *
+     * <p>For work that returns a future, use {@link AsyncAtomicKeys#withLease}, which waits for that.
+     *
+     * @param <T> the result of the work
+     * @param <E> the checked exception of the work
+     * @param name the name of the lease
+     * @param ttl 100 ms to 24 hours: how soon others get the lease if this process dies
+     * @param wait 0 to 24 hours
+     * @param work runs at most once
+     * @return what the work has returned
+     * @throws E if the work throws it
+     * @throws io.quorate.error.LeaseNotAcquiredException if others have held the lease for the whole wait; the work has not run
+     * @since 0.7.0
+     */
+    public <T extends @Nullable Object, E extends Exception> T withLease(
+            final String name, final Duration ttl, final Duration wait, final LeaseWork<T, E> work) throws E {
+        Objects.requireNonNull(work, "work");
+        final LeaseRequest request = new LeaseRequest(settings, name, ttl, wait, Duration.ZERO);
+        try (Lease lease = request.await(blocking).orElseThrow(request::notAcquired)) {
+            return work.run(lease);
+        }
+    }
+
+    /**
      * Acquires a lease, and renews it in the background until it is closed or lost. Read what a {@link Lease} cannot
      * promise. Waiters get it in the order in which they have queued.
      *
@@ -481,13 +645,9 @@ public final class AtomicKeys {
         return new AtomicKeyMap<>(this, new MapFormat<>(name, codec));
     }
 
-    /** An update whose function also depends on the version of the present value. */
-    AtomicResult updateVersioned(
-            final byte[] key, final Function<@Nullable Version, UnaryOperator<byte @Nullable []>> function) {
-        final Change change = present -> calls.updateBy(function.apply(present == null ? null : present.version()))
-                .editOf(present);
-        return await(
-                "update", () -> calls.change(key.clone(), null, calls.engine().guarded(change)));
+    /** For what only a map does. */
+    <T> T call(final String what, final Function<AtomicCalls, CallFuture<T>> start) {
+        return await(what, () -> start.apply(calls));
     }
 
     private <T> T await(final String what, final Supplier<CallFuture<T>> start) {

@@ -1,5 +1,6 @@
 package io.quorate;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -39,5 +40,16 @@ public interface AtomicMap<V> extends QuorateMap<V> {
      */
     default void set(final String key, final V value) {
         put(key, value);
+    }
+
+    /**
+     * Like {@link #putAll}, by {@link #set}.
+     *
+     * @param entries keys and their values
+     * @throws io.quorate.error.BatchFailedException if any key fails
+     * @since 0.7.0
+     */
+    default void setAll(final Map<String, V> entries) {
+        entries.forEach(this::set);
     }
 }

@@ -1,12 +1,12 @@
 package io.quorate;
 
 import io.quorate.call.internal.BatchEntries;
-import io.quorate.call.internal.ResultReader;
 import io.quorate.call.internal.Values;
-import io.quorate.engine.OperationView;
 import io.quorate.error.QuorateException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 
 /**
@@ -14,20 +14,19 @@ import java.util.List;
  *
  * @param <T> the result of one key
  */
-final class ByteEntries<T> implements BatchEntries<List<KeyResult<T>>> {
+final class ByteEntries<T> implements BatchEntries<T, List<KeyResult<T>>> {
 
     private final List<byte[]> keys;
     private final List<byte[]> values;
     private final List<KeyResult<T>> results;
-    private final ResultReader<T> reader;
 
     /** For gets and deletes. */
-    ByteEntries(final List<byte[]> keys, final ResultReader<T> reader) {
-        this(keys, Collections.nCopies(keys.size(), Values.EMPTY), reader);
+    ByteEntries(final List<byte[]> keys) {
+        this(keys, Collections.nCopies(keys.size(), Values.EMPTY));
     }
 
     @SuppressWarnings("unchecked") // Java has no generic arrays
-    ByteEntries(final List<byte[]> keys, final List<byte[]> values, final ResultReader<T> reader) {
+    ByteEntries(final List<byte[]> keys, final List<byte[]> values) {
         if (keys.size() != values.size()) {
             throw new IllegalArgumentException("keys=" + keys.size() + " and values=" + values.size()
                     + " must have the same size: pass one value per key, in the same order");
@@ -35,7 +34,33 @@ final class ByteEntries<T> implements BatchEntries<List<KeyResult<T>>> {
         this.keys = keys;
         this.values = values;
         this.results = Arrays.asList((KeyResult<T>[]) new KeyResult<?>[keys.size()]);
-        this.reader = reader;
+    }
+
+    static <T> ByteEntries<T> copyOf(final List<byte[]> keys) {
+        return new ByteEntries<>(copied(keys));
+    }
+
+    static <T> ByteEntries<T> copyOf(final List<byte[]> keys, final List<byte[]> values) {
+        return new ByteEntries<>(copied(keys), copied(values));
+    }
+
+    /** Copies the list, but not its arrays. */
+    static List<byte[]> checked(final List<byte[]> arrays) {
+        final List<byte[]> own = new ArrayList<>(arrays);
+        final int missing = own.indexOf(null);
+        if (missing >= 0) {
+            throw new NullPointerException(
+                    "the key or value at index " + missing + " is null, so nothing was sent: leave that key out");
+        }
+        return own;
+    }
+
+    /** One value for many keys is copied once. */
+    static List<byte[]> copied(final List<byte[]> arrays) {
+        final List<byte[]> own = checked(arrays);
+        final IdentityHashMap<byte[], byte[]> copies = new IdentityHashMap<>(own.size());
+        own.replaceAll(array -> copies.computeIfAbsent(array, byte[]::clone));
+        return own;
     }
 
     @Override
@@ -59,8 +84,8 @@ final class ByteEntries<T> implements BatchEntries<List<KeyResult<T>>> {
     }
 
     @Override
-    public void succeeded(final int index, final OperationView view) {
-        results.set(index, new KeyResult<>(reader.read(view), null));
+    public void succeeded(final int index, final T result) {
+        results.set(index, new KeyResult<>(result, null));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.quorate;
 
+import io.quorate.call.internal.BatchTimeout;
+import io.quorate.call.internal.BatchTimeout.Scope;
 import io.quorate.validation.OptionChecks;
 import java.time.Duration;
 import java.util.Objects;
@@ -14,16 +16,21 @@ import org.jspecify.annotations.Nullable;
 public final class CallOptions {
 
     /** The client's request timeout, no executor, previous values returned. */
-    public static final CallOptions DEFAULT = new CallOptions(null, null, true);
+    public static final CallOptions DEFAULT = new CallOptions(null, Scope.WHOLE_CALL, null, true);
 
     private final @Nullable Duration timeout;
     private final long timeoutNs;
+    private final Scope scope;
     private final @Nullable Executor executor;
     private final boolean wantPrevious;
 
     private CallOptions(
-            final @Nullable Duration timeout, final @Nullable Executor executor, final boolean wantPrevious) {
+            final @Nullable Duration timeout,
+            final Scope scope,
+            final @Nullable Executor executor,
+            final boolean wantPrevious) {
         this.timeout = timeout;
+        this.scope = scope;
         this.timeoutNs = timeout == null ? 0 : OptionChecks.durationNs("timeout", timeout);
         this.executor = executor;
         this.wantPrevious = wantPrevious;
@@ -38,7 +45,20 @@ public final class CallOptions {
      * @throws IllegalArgumentException if it is out of range
      */
     public CallOptions withTimeout(final Duration newTimeout) {
-        return new CallOptions(Objects.requireNonNull(newTimeout, "timeout"), executor, wantPrevious);
+        return new CallOptions(Objects.requireNonNull(newTimeout, "timeout"), Scope.WHOLE_CALL, executor, wantPrevious);
+    }
+
+    /**
+     * Like {@link #withTimeout}, but each key of a batch gets the whole timeout from its own start. So a batch of any size can succeed. It gives
+     * up early only if nothing but failures has come for a whole timeout.
+     *
+     * @param newTimeout the timeout of each key, and of a single call
+     * @return the copy
+     * @throws IllegalArgumentException if it is out of range
+     * @since 0.7.0
+     */
+    public CallOptions withTimeoutPerKey(final Duration newTimeout) {
+        return new CallOptions(Objects.requireNonNull(newTimeout, "timeout"), Scope.EACH_KEY, executor, wantPrevious);
     }
 
     /**
@@ -50,7 +70,7 @@ public final class CallOptions {
      * @return the changed copy
      */
     public CallOptions withExecutor(final Executor newExecutor) {
-        return new CallOptions(timeout, Objects.requireNonNull(newExecutor, "executor"), wantPrevious);
+        return new CallOptions(timeout, scope, Objects.requireNonNull(newExecutor, "executor"), wantPrevious);
     }
 
     /**
@@ -61,7 +81,7 @@ public final class CallOptions {
      * @return the changed copy
      */
     public CallOptions withWantPrevious(final boolean newWantPrevious) {
-        return new CallOptions(timeout, executor, newWantPrevious);
+        return new CallOptions(timeout, scope, executor, newWantPrevious);
     }
 
     /** {@return the timeout of the whole operation, or null for the client's request timeout} */
@@ -79,13 +99,21 @@ public final class CallOptions {
         return wantPrevious;
     }
 
+    BatchTimeout batchTimeoutOr(final long defaultNs, final Scope defaultScope) {
+        return new BatchTimeout(timeoutNsOr(defaultNs), timeout == null ? defaultScope : scope);
+    }
+
+    CallOptions withoutExecutor() {
+        return executor == null ? this : new CallOptions(timeout, scope, null, wantPrevious);
+    }
+
     long timeoutNsOr(final long defaultNs) {
         return timeoutNs == 0 ? defaultNs : timeoutNs;
     }
 
     @Override
     public String toString() {
-        return "timeout " + (timeout == null ? "of the client" : timeout) + ", executor "
-                + (executor == null ? "none" : executor) + ", wantPrevious " + wantPrevious;
+        return "timeout " + (timeout == null ? "of the client" : timeout) + (scope == Scope.EACH_KEY ? " per key" : "")
+                + ", executor " + (executor == null ? "none" : executor) + ", wantPrevious " + wantPrevious;
     }
 }

@@ -2,16 +2,23 @@ package io.quorate;
 
 import io.quorate.call.internal.Batch;
 import io.quorate.call.internal.BatchEntries;
+import io.quorate.call.internal.BatchTimeout;
 import io.quorate.call.internal.CallFuture;
 import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.PlainBatch;
+import io.quorate.call.internal.ResultReader;
 import io.quorate.call.internal.Values;
+import io.quorate.engine.internal.operation.Stamps;
+import io.quorate.error.ClockSkewException;
+import io.quorate.error.ErrorDetails;
 import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.Consistency;
+import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Starts every operation that returns a future, for the async API and for blocking calls that wait on one.
@@ -85,57 +92,84 @@ record FutureCalls(Calls calls, boolean isBlocking) {
     }
 
     CallFuture<List<KeyResult<GetResult>>> getAll(final List<byte[]> keys, final CallOptions options) {
-        return batch(OperationKind.GET, new ByteEntries<>(snapshot(keys), Results.GET), options);
+        return batch(OperationKind.GET, new ByteEntries<>(snapshot(keys)), Results.GET, options);
     }
 
     CallFuture<Map<String, KeyResult<GetResult>>> getAllText(final Collection<String> keys, final CallOptions options) {
-        return batch(OperationKind.GET, TextEntries.of(keys, Results.GET), options);
+        return batch(OperationKind.GET, TextEntries.of(keys), Results.GET, options);
     }
 
     CallFuture<List<KeyResult<PutResult>>> putAll(
             final List<byte[]> keys, final List<byte[]> values, final CallOptions options) {
-        return batch(
-                OperationKind.PUT, new ByteEntries<>(snapshot(keys), snapshot(values), Results.put(options)), options);
+        return puts(new ByteEntries<>(snapshot(keys), snapshot(values)), options);
     }
 
     CallFuture<Map<String, KeyResult<PutResult>>> putAllText(
             final Map<String, String> entries, final CallOptions options) {
-        return batch(OperationKind.PUT, TextEntries.of(entries, Results.put(options)), options);
+        return puts(TextEntries.of(entries), options);
     }
 
     CallFuture<List<KeyResult<DeleteResult>>> deleteAll(final List<byte[]> keys, final CallOptions options) {
-        return batch(OperationKind.DELETE, new ByteEntries<>(snapshot(keys), Results.delete(options)), options);
+        return deletes(new ByteEntries<>(snapshot(keys)), options);
     }
 
     CallFuture<Map<String, KeyResult<DeleteResult>>> deleteAllText(
             final Collection<String> keys, final CallOptions options) {
-        return batch(OperationKind.DELETE, TextEntries.of(keys, Results.delete(options)), options);
+        return deletes(TextEntries.of(keys), options);
     }
 
-    private <R> CallFuture<R> batch(
-            final OperationKind kind, final BatchEntries<R> entries, final CallOptions options) {
-        final boolean wantPrevious = kind != OperationKind.GET && options.wantPrevious();
-        final Batch<R> batch = new Batch<>(
-                calls, kind, entries, wantPrevious, timeoutNs(options), isBlocking ? null : options.executor());
-        if (options.timeout() == null) {
-            batch.timeEachKey();
-        }
+    private <R> CallFuture<R> puts(final BatchEntries<PutResult, R> entries, final CallOptions options) {
+        return batch(
+                OperationKind.PUT,
+                options.wantPrevious() ? PreviousValues.ofPuts(entries) : entries,
+                Results.put(options),
+                options);
+    }
+
+    private <R> CallFuture<R> deletes(final BatchEntries<DeleteResult, R> entries, final CallOptions options) {
+        return batch(
+                OperationKind.DELETE,
+                options.wantPrevious() ? PreviousValues.ofDeletes(entries) : entries,
+                Results.delete(options),
+                options);
+    }
+
+    private <T, R> CallFuture<R> batch(
+            final OperationKind kind,
+            final BatchEntries<T, R> entries,
+            final ResultReader<T> reader,
+            final CallOptions options) {
+        final BatchTimeout timeout = options.batchTimeoutOr(calls.requestTimeoutNs(), BatchTimeout.Scope.EACH_KEY);
+        final Batch<T, R> batch =
+                new PlainBatch<>(calls, kind, entries, reader, timeout, isBlocking ? null : options.executor());
         return isBlocking ? batch.startBlocking() : batch.start();
     }
 
     /** Most keys start later. By then, a caller that is not blocked may have reused its arrays. */
     private List<byte[]> snapshot(final List<byte[]> arrays) {
-        final List<byte[]> own = new ArrayList<>(arrays);
-        final int missing = own.indexOf(null);
-        if (missing >= 0) {
-            throw new NullPointerException(
-                    "the key or value at index " + missing + " is null, so nothing was sent: leave that key out");
+        return isBlocking ? ByteEntries.checked(arrays) : ByteEntries.copied(arrays);
+    }
+
+    /** Until the client is connected, its consistency level is unknown, and may be LINEARIZABLE. */
+    boolean newVersionNeedsRead() {
+        return !calls.gate().isOpen() || calls.engine().replication().consistency() == Consistency.LINEARIZABLE;
+    }
+
+    Version versionAbove(final Version present, final byte[] key) {
+        final Version next = calls.engine().part(Stamps.class).newVersion(present.timestamp());
+        if (next == null) {
+            throw new ClockSkewException(
+                    "key \"" + KeyText.of(key) + "\" has version " + present + ", which is too far ahead of this"
+                            + " machine's clock: set the clock, or purge that version",
+                    ErrorDetails.PERMANENT);
         }
-        if (!isBlocking) {
-            // One value for many keys is copied once.
-            final IdentityHashMap<byte[], byte[]> copies = new IdentityHashMap<>(own.size());
-            own.replaceAll(array -> copies.computeIfAbsent(array, byte[]::clone));
-        }
-        return own;
+        return next;
+    }
+
+    CompletableFuture<Version> newVersion(final byte[] key) {
+        return newVersionNeedsRead()
+                ? calls.getConfirmed(
+                        key, calls.requestTimeoutNs(), null, view -> versionAbove(Results.VERSION.read(view), key))
+                : CompletableFuture.completedFuture(versionAbove(Version.NONE, key));
     }
 }

@@ -1,26 +1,28 @@
 package io.quorate;
 
 import io.quorate.call.internal.BlockingCalls;
+import io.quorate.call.internal.Faults;
 import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.error.QuorateException;
 import io.quorate.validation.KeyText;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * A lease on a name, from {@link AtomicKeys#acquire}. The client renews it three times per TTL, until it is closed or
+ * A lease on a name, from {@link AtomicKeys#withLease} or {@link AtomicKeys#acquire}. The client renews it three times per TTL, until it is closed or
  * lost.
  *
  * <pre>{@code
- * Optional<Lease> won = client.atomic().acquire("report", Duration.ofSeconds(10), Duration.ofMinutes(1));
- * if (won.isPresent()) {
- *     try (Lease lease = won.get()) {
- *         System.out.println("working with the fencing token " + lease.token());
- *     }
- * }
+ * client.atomic().withLease("report", Duration.ofSeconds(10), Duration.ofMinutes(1), lease -> {
+ *     System.out.println("working with the fencing token " + lease.token());
+ *     return null;
+ * });
  * }</pre>
  *
  * <p><b>What a lease cannot promise.</b> A process can be paused right after {@link #isHeld()} has said yes, for longer
@@ -43,6 +45,9 @@ public final class Lease implements AutoCloseable {
     /** Null until somebody asks. Guarded by {@link #isClosed}, since users may lock the lease itself. */
     private @Nullable LossFutures loss;
 
+    /** Proves that code has received it. Its future does not notice if {@code anyOf} or {@code thenCombine} takes a finished result. */
+    private volatile boolean isUsed;
+
     Lease(final AtomicCalls calls, final String name, final LeaseHolder holder) {
         this.calls = calls;
         this.released = new ManagedFuture<>(calls.calls(), null);
@@ -52,6 +57,7 @@ public final class Lease implements AutoCloseable {
 
     /** {@return the name that it was acquired by} */
     public String name() {
+        isUsed = true;
         return name;
     }
 
@@ -62,22 +68,25 @@ public final class Lease implements AutoCloseable {
      *     through a floating-point number
      */
     public long token() {
+        isUsed = true;
         return holder.token();
     }
 
     /** {@return whether the lease was held a moment ago; once false, it stays false} */
     public boolean isHeld() {
+        isUsed = true;
         return holder.isHeld();
     }
 
     /**
      * Tells of the loss of the lease: it could not be renewed in time, its key was changed, or the client was closed.
      * It may be polled: after 64 calls, it returns futures that it has returned before, and on which nothing depends.
-     * So a program that polls must cancel, complete or time out only a {@code copy()}.
+     * So a program that polls must cancel, complete or time out only a {@code copy()}. {@link #onLost} has no such rule.
      *
      * @return completes with the reason, on a thread that the client needs; never if the lease is closed first
      */
     public CompletableFuture<String> lost() {
+        isUsed = true;
         synchronized (isClosed) {
             if (loss == null) {
                 loss = new LossFutures(new ManagedFuture<>(calls.calls(), null)::newIncompleteFuture);
@@ -85,6 +94,26 @@ public final class Lease implements AutoCloseable {
             }
             return loss.next();
         }
+    }
+
+    /**
+     * Calls a listener once if the lease is {@linkplain #lost() lost}, and at once if it has been. Closing the lease is no loss.
+     * The listener runs on a thread that the client needs, so it must not block. What it throws is logged.
+     *
+     * @param listener gets the reason
+     * @since 0.7.0
+     */
+    public void onLost(final Consumer<String> listener) {
+        isUsed = true;
+        Objects.requireNonNull(listener, "listener");
+        final Faults faults = calls.calls().faults();
+        holder.onLoss(reason -> {
+            try {
+                listener.accept(reason);
+            } catch (final Throwable fault) {
+                faults.report("the listener of a lease", fault);
+            }
+        });
     }
 
     /**
@@ -117,9 +146,14 @@ public final class Lease implements AutoCloseable {
     public CompletableFuture<@Nullable Void> closeAsync() {
         final ManagedFuture<Lease> closed =
                 new ManagedFuture<>(calls.calls(), calls.options().executor());
-        release();
-        final var unused = released.thenRun(() -> holder.complete(() -> closed.resolve(this)));
+        releaseThen(() -> closed.resolve(this));
         return closed.thenRun(() -> {});
+    }
+
+    /** The task may complete a user's future. */
+    void releaseThen(final Runnable task) {
+        release();
+        final var unused = released.thenRun(() -> holder.complete(task));
     }
 
     /** Begins the release. Returns false if it had begun. */
@@ -135,6 +169,31 @@ public final class Lease implements AutoCloseable {
             });
         }
         return isFirst;
+    }
+
+    /** Checks the condition after a delay, unless the lease was used by then. */
+    void releaseIf(final BooleanSupplier condition, final long delayNs) {
+        holder.completeAfter(delayNs, () -> {
+            if (!isUsed && !isClosed.get() && condition.getAsBoolean()) {
+                final String reason = "every stage that should receive it was skipped";
+                holder.giveUp(reason);
+                release();
+                LoggerFactory.getLogger(Lease.class)
+                        .warn("lease {} is released, since {}: use withLease", this, reason);
+            }
+        });
+    }
+
+    /** It is not released then, since a program may drop a lease that it wants to hold for good. */
+    void warnWhenUnreachable() {
+        final Faults faults = calls.calls().faults();
+        final byte[] key = calls.key(name);
+        holder.onUnreachable(
+                this,
+                () -> faults.warn(
+                        "lease \"" + KeyText.of(key)
+                                + "\" is unreachable but was not closed, so it is renewed until the client closes."
+                                + " A stage that should close it may have been skipped: use withLease. To hold it for good, keep a reference to it"));
     }
 
     private void logFailure(final Throwable error) {

@@ -1,20 +1,26 @@
 package io.quorate;
 
 import io.quorate.call.internal.BlockingCalls;
+import io.quorate.call.internal.DeliveryFuture;
 import io.quorate.call.internal.ManagedFuture;
-import io.quorate.call.internal.ResourceFuture;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.engine.internal.atomic.LeaseWaiter;
+import io.quorate.error.LeaseNotAcquiredException;
 import io.quorate.error.QuorateException;
+import io.quorate.validation.KeyText;
 import io.quorate.validation.OptionChecks;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of {@code acquire}, blocking or with a future. A lease that comes too late for its caller is released, or it
+ * One call of {@code acquire} or {@code withLease}, blocking or with a future. A lease that comes too late for its caller is released, or it
  * would be renewed for ever.
  *
  * <p><b>Threads.</b> Immutable.
@@ -22,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class LeaseRequest {
 
     private static final Duration SHORTEST_TTL = Duration.ofMillis(100);
+
+    /** Its caller may still ask the future itself for a lease whose stages were skipped. */
+    private static final long SKIPPED_GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final AtomicCalls calls;
     private final String name;
@@ -61,8 +70,14 @@ final class LeaseRequest {
     }
 
     CompletableFuture<Optional<Lease>> start() {
-        final ManagedFuture<Optional<Lease>> future =
-                new ResourceFuture<>(calls.calls(), calls.options().executor());
+        return start(calls.options().executor());
+    }
+
+    private CompletableFuture<Optional<Lease>> start(final @Nullable Executor executor) {
+        final DeliveryFuture<Optional<Lease>> future = new DeliveryFuture<>(
+                calls.calls(),
+                executor,
+                (skipped, won) -> won.ifPresent(lease -> lease.releaseIf(skipped::tryWithdraw, SKIPPED_GRACE_NS)));
         final LeaseWaiter waiter;
         try {
             waiter = calls.engine().newWaiter(calls.key(name), request);
@@ -73,19 +88,31 @@ final class LeaseRequest {
         future.onAbort(waiter::cancel);
         final CompletableFuture<Optional<Lease>> won = waiter.start().handle((holder, error) -> {
             final Optional<Lease> lease = leaseOf(holder);
+            lease.ifPresent(Lease::warnWhenUnreachable);
             waiter.complete(() -> end(future, lease, error));
             return lease;
         });
         // The caller may end the future too, for example by orTimeout.
-        final var unused = future.whenComplete((told, error) -> {
+        future.observe((told, error) -> {
             waiter.cancel();
-            final var unusedToo = won.thenAccept(lease -> {
+            final var unused = won.thenAccept(lease -> {
                 if (!lease.equals(told)) {
                     lease.ifPresent(Lease::release);
                 }
             });
         });
         return future;
+    }
+
+    <T> CompletableFuture<T> run(final Function<Lease, ? extends CompletionStage<T>> work) {
+        return new WorkUnderLease<T>(calls.calls(), calls.options().executor(), work)
+                .after(start(null), this::notAcquired);
+    }
+
+    LeaseNotAcquiredException notAcquired() {
+        return new LeaseNotAcquiredException("others have held lease \"" + KeyText.of(calls.key(name))
+                + "\" for the whole wait of " + TimeUnit.NANOSECONDS.toMillis(request.waitNs())
+                + " ms, so the work has not run: wait longer, or try later");
     }
 
     @SuppressWarnings("NullableOptional") // the result of a future that has failed
@@ -95,10 +122,9 @@ final class LeaseRequest {
                 : Optional.of(new Lease(calls, name, holder.get()));
     }
 
-    private static void end(
-            final ManagedFuture<Optional<Lease>> future, final Optional<Lease> lease, final @Nullable Throwable error) {
+    static <T> void end(final ManagedFuture<T> future, final T result, final @Nullable Throwable error) {
         if (error == null) {
-            future.resolve(lease);
+            future.resolve(result);
         } else {
             future.reject(error);
         }

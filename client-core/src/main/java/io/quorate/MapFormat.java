@@ -9,6 +9,8 @@ import io.quorate.version.Version;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +70,37 @@ record MapFormat<V>(String name, Codec<V> codec) {
                             + " bytes, cannot be decoded: use the codec that wrote it, or put or delete the key",
                     name + SEPARATOR + key,
                     new ErrorDetails(Outcome.NOT_APPLIED, version, false, List.of(), e));
+        }
+    }
+
+    Optional<V> decode(final String key, final GetResult result) {
+        return decode(key, result.value(), result.version());
+    }
+
+    Optional<V> decode(final String key, final AtomicValue value) {
+        return decode(key, value.bytes(), value.version());
+    }
+
+    /** An update function on bytes. It takes their version for its errors. */
+    Function<@Nullable Version, UnaryOperator<byte @Nullable []>> onBytes(
+            final String key, final UnaryOperator<@Nullable V> function) {
+        Objects.requireNonNull(function, "function");
+        return version -> bytes -> {
+            final V next = function.apply(decode(key, bytes, version).orElse(null));
+            return next == null ? null : encodeReadable(key, next);
+        };
+    }
+
+    Optional<V> decodeUpdate(final String key, final AtomicResult result) {
+        try {
+            return decode(key, result.value());
+        } catch (final UndecodableValueException e) {
+            // Only an inconsistent codec fails here: it decoded the same bytes before the write.
+            throw new UndecodableValueException(
+                    "the update of key \"" + KeyText.of(key(key))
+                            + "\" was applied, but then its codec failed: do not repeat it",
+                    e.key(),
+                    new ErrorDetails(Outcome.INDETERMINATE, result.value().version(), false, List.of(), e.getCause()));
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate;
 
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,12 +13,11 @@ import java.util.Optional;
  */
 record PlainKeyMap<V>(QuorateClient client, MapFormat<V> format) implements QuorateMap<V> {
 
-    private static final CallOptions WITHOUT_PREVIOUS = CallOptions.DEFAULT.withWantPrevious(false);
+    static final CallOptions WITHOUT_PREVIOUS = CallOptions.DEFAULT.withWantPrevious(false);
 
     @Override
     public Optional<V> get(final String key) {
-        final GetResult result = client.get(format.key(key));
-        return format.decode(key, result.value(), result.version());
+        return format.decode(key, client.get(format.key(key)));
     }
 
     @Override
@@ -27,5 +28,23 @@ record PlainKeyMap<V>(QuorateClient client, MapFormat<V> format) implements Quor
     @Override
     public void delete(final String key) {
         client.delete(format.key(key), WITHOUT_PREVIOUS);
+    }
+
+    @Override
+    public Map<String, V> getAll(final Collection<String> names) {
+        final MapBatch<V> batch = new MapBatch<>(format, names);
+        return batch.plainValues(client.getAllBytes(batch.keys(), CallOptions.DEFAULT));
+    }
+
+    @Override
+    public void putAll(final Map<String, V> entries) {
+        final MapBatch<V> batch = new MapBatch<>(format, entries);
+        batch.checkWrites(client.putAllBytes(batch.keys(), batch.values(), WITHOUT_PREVIOUS));
+    }
+
+    @Override
+    public void deleteAll(final Collection<String> names) {
+        final MapBatch<V> batch = new MapBatch<>(format, names);
+        batch.checkWrites(client.deleteAllBytes(batch.keys(), WITHOUT_PREVIOUS));
     }
 }

@@ -8,15 +8,11 @@ import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
-import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.error.ClockSkewException;
-import io.quorate.error.ErrorDetails;
 import io.quorate.metrics.MetricsView;
 import io.quorate.metrics.OperationKind;
-import io.quorate.quorum.Consistency;
 import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.url.internal.ClientUrl;
-import io.quorate.validation.KeyText;
 import io.quorate.validation.OptionChecks;
 import io.quorate.version.Version;
 import java.time.Duration;
@@ -27,7 +23,8 @@ import java.util.Objects;
 
 /**
  * A client for a replicated key-value cluster. It places each key on a consistent-hash ring, sends requests straight to the key's N replicas,
- * and decides by read and write quorum. Every operation has three forms: blocking here, futures in {@link #async()}, callbacks in {@link #callbacks()}.
+ * and decides by read and write quorum. Every operation blocks here, and has a form with a future in {@link #async()}.
+ * A single get, put or delete also has one with a callback, in {@link #callbacks()}.
  *
  * <pre>{@code
  * try (QuorateClient client = QuorateClient.connect("quorate://10.0.0.4:7001,10.0.0.5:7001")) {
@@ -287,6 +284,31 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
+     * Writes bytes under a string key.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return the version, and what it has replaced
+     * @since 0.7.0
+     */
+    public PutResult putBytes(final String key, final byte[] value) {
+        return putBytes(key, value, CallOptions.DEFAULT);
+    }
+
+    /**
+     * Writes bytes under a string key.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @param options timeout, executor, and whether to return the previous value
+     * @return the version, and what it has replaced
+     * @since 0.7.0
+     */
+    public PutResult putBytes(final String key, final byte[] value, final CallOptions options) {
+        return put(calls.encode("key", key), value, options);
+    }
+
+    /**
      * Writes a value, with a callback.
      *
      * @param key array that holds the key
@@ -458,18 +480,10 @@ public final class QuorateClient implements AutoCloseable {
      */
     public Version newVersion(final byte[] key) {
         Objects.requireNonNull(key, "key");
-        // Until the client is connected, its consistency level is unknown, and may be LINEARIZABLE.
-        final boolean mustRead = !calls.gate().isOpen() || replication().consistency() == Consistency.LINEARIZABLE;
-        final Version present =
-                mustRead ? getConfirmed("newVersion", key, CallOptions.DEFAULT, Results.VERSION) : Version.NONE;
-        final Version next = calls.engine().part(Stamps.class).newVersion(present.timestamp());
-        if (next == null) {
-            throw new ClockSkewException(
-                    "key \"" + KeyText.of(key) + "\" has version " + present + ", which is too far ahead of this"
-                            + " machine's clock: set the clock, or purge that version",
-                    ErrorDetails.PERMANENT);
-        }
-        return next;
+        final Version present = futures.newVersionNeedsRead()
+                ? getConfirmed("newVersion", key, CallOptions.DEFAULT, Results.VERSION)
+                : Version.NONE;
+        return futures.versionAbove(present, key);
     }
 
     private <T> T getConfirmed(
@@ -709,7 +723,7 @@ public final class QuorateClient implements AutoCloseable {
     /**
      * Closes the client: refuses new operations, waits for those in flight, fails the rest with {@link io.quorate.error.ClientClosedException},
      * and closes the transport unless {@link QuorateClientBuilder#closeTransport} says otherwise. Idempotent.
-     * Waits for leases fail at once, and leave their queues within the drain. Leases that are held are not released.
+     * A batch is in flight up to its last key. Waits for leases fail at once, and leave their queues within the drain. Leases that are held are not released.
      *
      * @param drain the longest wait for operations in flight, 0 to 24 hours; an interrupt ends it
      * @throws IllegalStateException on a thread that the client itself needs

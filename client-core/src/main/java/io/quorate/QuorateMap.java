@@ -1,10 +1,14 @@
 package io.quorate;
 
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Typed values under a key prefix: the map {@code users} keeps {@code ada} in the key {@code users/ada}. Get one from
- * {@link QuorateClient#map}, or implement it as a fake for tests.
+ * {@link QuorateClient#map}, or implement it as a fake for tests. {@link AsyncQuorateClient#map} has the same with futures.
  *
  * <pre>{@code
  * QuorateMap<Long> scores = client.map("scores", Codec.LONG);
@@ -40,4 +44,41 @@ public interface QuorateMap<V> {
      * @param key without the prefix
      */
     void delete(String key);
+
+    /**
+     * Reads many keys, in parallel. It is no snapshot. This default reads one after the other.
+     *
+     * @param keys the keys
+     * @return the keys that have a value, in the order given
+     * @throws io.quorate.error.BatchFailedException if any key fails
+     * @throws io.quorate.error.UndecodableValueException if the codec cannot read what is stored
+     * @since 0.7.0
+     */
+    default Map<String, V> getAll(final Collection<String> keys) {
+        final Map<String, V> found = new LinkedHashMap<>();
+        keys.forEach(key -> get(key).ifPresent(value -> found.put(key, value)));
+        return Collections.unmodifiableMap(found);
+    }
+
+    /**
+     * Writes many keys, in parallel. It is no transaction. This default writes one after the other.
+     *
+     * @param entries keys and their values
+     * @throws io.quorate.error.BatchFailedException if any key fails
+     * @since 0.7.0
+     */
+    default void putAll(final Map<String, V> entries) {
+        entries.forEach(this::put);
+    }
+
+    /**
+     * Deletes many keys, in the way that {@link #putAll} writes them.
+     *
+     * @param keys the keys
+     * @throws io.quorate.error.BatchFailedException if any key fails
+     * @since 0.7.0
+     */
+    default void deleteAll(final Collection<String> keys) {
+        keys.forEach(this::delete);
+    }
 }

@@ -1,9 +1,7 @@
 package io.quorate;
 
 import io.quorate.call.internal.BatchEntries;
-import io.quorate.call.internal.ResultReader;
 import io.quorate.call.internal.Values;
-import io.quorate.engine.OperationView;
 import io.quorate.error.QuorateException;
 import io.quorate.validation.KeyText;
 import java.nio.charset.StandardCharsets;
@@ -19,35 +17,34 @@ import java.util.Objects;
  *
  * @param <T> the result of one key
  */
-final class TextEntries<T> implements BatchEntries<Map<String, KeyResult<T>>> {
+final class TextEntries<T> implements BatchEntries<T, Map<String, KeyResult<T>>> {
 
     private static final String NULL_KEY = "a key of the batch is null, so nothing was sent: leave it out";
     private static final double LOAD_FACTOR = 0.75;
 
     private final Map<String, Object> map;
     private final Map.Entry<String, Object>[] entries;
-    private final ResultReader<T> reader;
 
     @SuppressWarnings("unchecked") // Java has no generic arrays
-    private TextEntries(final Map<String, Object> map, final ResultReader<T> reader) {
+    private TextEntries(final Map<String, Object> map) {
         this.map = map;
         this.entries = (Map.Entry<String, Object>[]) new Map.Entry<?, ?>[map.size()];
-        this.reader = reader;
+
         int index = 0;
         for (final Map.Entry<String, Object> entry : map.entrySet()) {
             entries[index++] = entry;
         }
     }
 
-    static <T> TextEntries<T> of(final Collection<String> keys, final ResultReader<T> reader) {
+    static <T> TextEntries<T> of(final Collection<String> keys) {
         final Map<String, Object> map = newMap(keys.size());
         for (final String key : keys) {
             map.put(Objects.requireNonNull(key, NULL_KEY), "");
         }
-        return new TextEntries<>(map, reader);
+        return new TextEntries<>(map);
     }
 
-    static <T> TextEntries<T> of(final Map<String, String> values, final ResultReader<T> reader) {
+    static <T> TextEntries<T> of(final Map<String, String> values) {
         final Map<String, Object> map = newMap(values.size());
         for (final Map.Entry<String, String> entry : values.entrySet()) {
             final String key = Objects.requireNonNull(entry.getKey(), NULL_KEY);
@@ -58,7 +55,7 @@ final class TextEntries<T> implements BatchEntries<Map<String, KeyResult<T>>> {
             }
             map.putIfAbsent(key, value);
         }
-        return new TextEntries<>(map, reader);
+        return new TextEntries<>(map);
     }
 
     private static Map<String, Object> newMap(final int size) {
@@ -90,8 +87,8 @@ final class TextEntries<T> implements BatchEntries<Map<String, KeyResult<T>>> {
     }
 
     @Override
-    public void succeeded(final int index, final OperationView view) {
-        entries[index].setValue(new KeyResult<>(reader.read(view), null));
+    public void succeeded(final int index, final T result) {
+        entries[index].setValue(new KeyResult<>(result, null));
     }
 
     @Override

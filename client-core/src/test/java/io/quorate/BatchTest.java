@@ -165,7 +165,7 @@ class BatchTest {
         assertEquals(Outcome.NOT_APPLIED, late.outcome());
         assertTrue(late.retryable());
         assertEquals(
-                "PUT of key \"key5\" was not started: the 9 ms deadline of its batch of 6 keys had passed",
+                "PUT of key \"key5\" was not started: the 9 ms deadline of its batch of 6 keys had passed; raise it, or use CallOptions.withTimeoutPerKey",
                 late.getMessage());
     }
 
@@ -313,6 +313,19 @@ class BatchTest {
             assertEquals("a=a", begun.key() + "=" + begun.value());
             begun.decide(FakeEngine.absent());
         }
+    }
+
+    @Test
+    void shouldGiveEachKeyTheCallsTimeoutWhenItIsPerKey() {
+        engine.answer = begun -> {
+            assertEquals(100, begun.timeoutNs());
+            fixture.env.advanceNs(70);
+            return FakeEngine.absent();
+        };
+
+        assertTrue(
+                client.getAll(keys(20), CallOptions.DEFAULT.withTimeoutPerKey(Duration.ofNanos(100))).values().stream()
+                        .allMatch(KeyResult::isOk));
     }
 
     private static List<String> keys(final int count) {

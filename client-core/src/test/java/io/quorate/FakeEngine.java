@@ -10,7 +10,9 @@ import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.Engine;
+import io.quorate.engine.internal.OpenBatches;
 import io.quorate.engine.internal.StartHandler;
+import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
@@ -42,6 +44,8 @@ final class FakeEngine implements Engine {
     private final BlockingQueue<Begun> queue = new LinkedBlockingQueue<>();
     private final Map<Long, Begun> byToken = new ConcurrentHashMap<>();
     private final BlockingQueue<Long> cancelled = new LinkedBlockingQueue<>();
+    private final AdmissionGate gate = new AdmissionGate(10_000, 64 << 20, new ManualEnv());
+    private final OpenBatches batches = new OpenBatches(new ManualEnv());
     private final AtomicLong tokens = new AtomicLong();
     private final ClientMetrics metrics = new ClientMetrics(new NoGauges());
     volatile Function<Begun, OperationView> answer = begun -> null;
@@ -228,6 +232,11 @@ final class FakeEngine implements Engine {
     @Override
     public RingHealth ringHealth() {
         return new RingHealth(true, null, null, 1, 3, 0, 0, 0);
+    }
+
+    @Override
+    public <T> T part(final Class<T> type) {
+        return type.cast(type.isInstance(gate) ? gate : batches);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.metrics;
 
 import io.quorate.error.QuorateException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,21 @@ public interface TracingListener extends ClientListener {
      */
     @Nullable
     OperationTrace onStart(OperationKind operation);
+
+    /**
+     * A batch starts. This runs on the caller's thread, but most of its keys start later, on threads of the client.
+     *
+     * <p>This default calls {@link #onStart} now, for up to 10,000 keys, so that it sees the caller's context. Override it to capture that
+     * context instead: each trace then begins with its key, and a batch of any size keeps the context.
+     *
+     * @param operation what each key does
+     * @param keyCount the number of keys
+     * @return what takes the place of {@link #onStart} for each key. Its calls never overlap
+     * @since 0.7.0
+     */
+    default Supplier<@Nullable OperationTrace> onBatchStart(final OperationKind operation, final int keyCount) {
+        return new EarlyTraces(this, operation, keyCount);
+    }
 
     /** Follows one operation. Read repairs, ring refreshes and probes are not part of it. */
     interface OperationTrace {

@@ -1,21 +1,23 @@
 package io.quorate.call.internal;
 
-import io.quorate.engine.OperationView;
-import io.quorate.engine.internal.Chunk;
-import io.quorate.engine.internal.DecisionHandler;
-import io.quorate.engine.internal.Engine;
-import io.quorate.engine.internal.slot.WaitingCaller;
+import static io.quorate.call.internal.BatchStage.Simple.CANCELLED;
+import static io.quorate.call.internal.BatchStage.Simple.ENDED;
+import static io.quorate.call.internal.BatchStage.Simple.RUNNING;
+
+import io.quorate.engine.internal.OpenBatches;
+import io.quorate.engine.internal.observe.GuardedTrace;
+import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
 import io.quorate.error.ErrorDetails;
+import io.quorate.error.InDoubtException;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
-import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
-import io.quorate.validation.KeyText;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -26,383 +28,362 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs many keys with bounded concurrency, and collects a result or an error for each. It offers them to the engine in
- * {@linkplain Chunk chunks}. A key that the engine does not take in this way gets an operation of its own.
+ * Runs many keys as one call, and collects a result or an error for each. A closing client waits for its last key, every key has the caller's
+ * trace context, and a key waits for capacity instead of being refused. {@link BatchStage} has its states. Subclasses start the keys.
  *
- * <p><b>Threads.</b> Starts on the caller's thread. The thread that decides an operation starts the next one.
+ * <p><b>Threads.</b> Starts on the caller's thread. The thread that decides a key starts the next ones: it <i>pumps</i>, one thread at a time.
+ * The end does not depend on that thread, which user code may block.
  *
- * <p><b>Guarantee.</b> Ends by the deadline. Each operation gets the time that is left; once none is left, the rest fail without being started.
- * See {@link #timeEachKey} for a batch without a deadline.
- *
+ * @param <T> result of one key
  * @param <R> result of the whole batch
  */
-public final class Batch<R> extends CallFuture<R> {
+public abstract class Batch<T, R> extends CallFuture<R> {
 
-    private static final DecisionHandler HANDLER = (view, attachment) ->
-            (attachment instanceof WaitingItem caller ? caller.item : (Batch<?>.Item) attachment).decided(view);
+    /** Keys count as hung if none has ended for this share of the timeout. */
+    private static final int HUNG_SHARE = 32;
 
-    /** A batch waits until this share of its places is free. Otherwise each single key that ends would start another. */
-    private static final int SMALLEST_CHUNK_SHARE = 4;
+    private static final long LONGEST_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Further keys that were not started share an error. A million errors would hold up the loop for seconds. */
-    private static final int MAX_OWN_ERRORS = 1_000;
+    /** How often a batch without a blocked caller looks for capacity that other calls hold. */
+    private static final long SHORTEST_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
-    private final Calls calls;
-    private final OperationKind kind;
-    private final BatchEntries<R> entries;
-    private final boolean wantPrevious;
+    /** As many as a listener may have begun ahead. A million spans would hold up the loop. */
+    private static final int MAX_TRACED_SKIPS = 10_000;
 
-    private final long timeoutNs;
-    private volatile boolean timesEachKey;
+    /** What became of an offer to start several keys as one operation. */
+    enum Offer {
+        TAKEN,
+        DECLINED,
+        NEEDS_MORE_PLACES
+    }
+
+    private enum Alarm {
+        OFF,
+        SET,
+        DUE
+    }
+
+    final Calls calls;
+    final OperationKind kind;
+    final BatchEntries<T, R> entries;
+
+    private final BatchTimeout timeout;
+    private final OpenBatches batches;
+    private final BatchWindow window;
+    private final OpenOperations open = new OpenOperations();
+    private final AtomicReference<BatchStage> stage = new AtomicReference<>(RUNNING);
+    private final AtomicInteger pumps = new AtomicInteger();
+    private final AtomicInteger undecided;
+    private final AtomicInteger succeeded = new AtomicInteger();
+    private volatile boolean mayHaveApplied;
+    private volatile Alarm alarm = Alarm.OFF;
+
+    /** Cleared at the end, so that an alarm keeps no results in memory. */
+    private final AtomicReference<@Nullable Batch<T, R>> alarmTarget = new AtomicReference<>(this);
+
     /** Of the batch, or of the key that began last. */
     private volatile long deadlineNs;
 
     /** When the present series of failed keys began; null after a success. */
     private final AtomicReference<@Nullable Long> failingSinceNs = new AtomicReference<>();
-    /** The failure after which no more keys are started. */
-    private volatile @Nullable QuorateException outage;
 
-    private final OpenOperations open = new OpenOperations();
-    private final AtomicInteger undecided;
-    private final AtomicInteger succeeded = new AtomicInteger();
-    private final AtomicInteger inFlight = new AtomicInteger();
-    private final AtomicInteger pumps = new AtomicInteger();
-    private volatile int begun;
-    private volatile boolean aborted;
-    private volatile boolean mayHaveApplied;
-    /** The thread that is starting a burst of operations; written only by the thread that pumps. */
-    private volatile @Nullable Thread bursting;
-
-    private volatile boolean finishDue;
-
-    /** The admission state of the next key; null if no caller is blocked, so that a full client refuses keys. */
-    private volatile @Nullable AdmissionState nextAdmissionState;
-
-    private volatile long deferredBytes;
-
-    /** What a blocked caller has taken from the {@link Pacing}. */
-    private final AtomicInteger permits = new AtomicInteger();
+    // Set before the first key starts.
+    private boolean isAccepted;
+    private TraceSource traces = TraceSource.NONE;
+    private @Nullable BlockedCaller caller;
 
     // Only for the thread that pumps.
-    private int unbegunCount;
-    private @Nullable QuorateException sharedError;
+    private final BatchOrder order;
+    private @Nullable BatchErrors errors;
+    private boolean isAdmitted;
+    private int tracedSkips;
 
-    /** Completes when a key is deferred. No other is started until the caller has waited for capacity. */
-    private volatile CompletableFuture<@Nullable Void> stall = new CompletableFuture<>();
-
-    /**
-     * Creates a batch; {@link #start} starts it.
-     *
-     * @param calls starts the operations
-     * @param kind get, put or delete
-     * @param entries the keys, and the places of their results
-     * @param wantPrevious whether writes return previous values
-     * @param timeoutNs timeout of the whole batch, from now
-     * @param executor completes the future; null for the thread that decides the operation
-     */
-    public Batch(
+    Batch(
             final Calls calls,
             final OperationKind kind,
-            final BatchEntries<R> entries,
-            final boolean wantPrevious,
-            final long timeoutNs,
+            final BatchEntries<T, R> entries,
+            final BatchTimeout timeout,
             final @Nullable Executor executor) {
         super(calls.engine(), executor, calls.faults());
         this.calls = calls;
         this.kind = kind;
         this.entries = entries;
-        this.wantPrevious = wantPrevious;
-        this.timeoutNs = timeoutNs;
-        this.deadlineNs = calls.env().nowNs() + timeoutNs;
+        this.timeout = timeout;
+        this.batches = calls.engine().part(OpenBatches.class);
+        this.window = new BatchWindow(
+                calls.batchConcurrency(),
+                calls.gate().maxOperations(),
+                calls.gate().maxBytes());
+        this.order = new BatchOrder(entries.size());
+        this.deadlineNs = calls.env().nowNs() + timeout.ns();
         this.undecided = new AtomicInteger(entries.size());
     }
 
-    /**
-     * Gives each key the whole timeout from its own start; call it before the batch starts. The batch then ends early only if keys have failed for
-     * a whole timeout and none has succeeded. The first timeouts prove nothing: keys of a few lost replicas soon fill all places.
-     */
-    public void timeEachKey() {
-        timesEachKey = true;
+    /** Creates the operation of one key. */
+    abstract Single newSingle(int index);
+
+    /** Offers the keys from an index on. If it takes some, it calls {@link #onTaken}. */
+    Offer offer(final int index, final int freePlaces, final long leftNs) {
+        return Offer.DECLINED;
     }
 
+    /** The pumping thread has started all that it may. */
+    void afterStarts() {}
+
     /** {@return this, started for a caller that awaits it by {@link BlockingCalls}} */
-    public Batch<R> startBlocking() {
-        nextAdmissionState = AdmissionState.FIRST;
-        // A longer batch would keep its permits for too long.
-        if (entries.size() > 1 && entries.size() <= calls.batchConcurrency()) {
-            try {
-                permits.set(calls.pacing().awaitBatch(entries.size(), timeoutNs));
-            } catch (final InterruptedException e) {
-                Thread.currentThread().interrupt();
-                aborted = true;
-            }
-        }
+    public final Batch<T, R> startBlocking() {
+        caller = new BlockedCaller();
         return start();
     }
 
-    @Override
-    void awaitCapacityAsNeeded() throws InterruptedException {
-        try {
-            serveStalls();
-        } finally {
-            returnPermits(entries.size());
-        }
-    }
-
-    private void returnPermits(final int count) {
-        if (permits.get() > 0) {
-            calls.pacing().endBatch(Math.max(0, Math.min(count, permits.getAndAdd(-count))));
-        }
-    }
-
-    private void serveStalls() throws InterruptedException {
-        while (awaitStall()) {
-            final long bytes = deferredBytes;
-            final AdmissionState admissionState = calls.gate().await(bytes, deadlineNs);
-            try {
-                stall = new CompletableFuture<>();
-                nextAdmissionState = admissionState;
-                pump();
-            } finally {
-                calls.gate().release(admissionState, bytes);
-            }
-        }
-    }
-
-    /** Returns false at the end of the batch, or once it is overdue. */
-    private boolean awaitStall() throws InterruptedException {
-        final CompletableFuture<Object> event = anyOf(this, stall);
-        while (true) {
-            final long untilNs = deadlineNs;
-            try {
-                Margin.get(event, untilNs - calls.env().nowNs(), BlockingCalls.MARGIN_NS);
-                return !isDone() && !aborted;
-            } catch (final ExecutionException e) {
-                return false;
-            } catch (final TimeoutException e) {
-                if (untilNs == deadlineNs) {
-                    return false;
-                }
-            }
-        }
-    }
-
     /** {@return this, started} */
-    public Batch<R> start() {
+    public final Batch<T, R> start() {
+        traces = calls.engine().traceBatch(kind, entries.size());
+        isAccepted = batches.tryEnter();
         if (entries.size() == 0) {
             finish();
-        } else {
-            pump();
+            return this;
         }
+        if (caller != null) {
+            caller.awaitPermits();
+        }
+        pump();
         return this;
     }
 
     @Override
-    void abort() {
-        aborted = true;
-        for (final long id : open.ids()) {
-            calls.engine().cancelNow(id);
-        }
+    final void awaitCapacityAsNeeded() throws InterruptedException {
+        Objects.requireNonNull(caller).serveStalls();
+    }
+
+    @Override
+    final void abort() {
+        stage.updateAndGet(now -> now == ENDED ? ENDED : CANCELLED);
+        open.toList().forEach(OpenOperations.Operation::cancel);
         pump();
     }
 
-    /** Starts as many operations as allowed. If another thread is already doing that, leaves the work to it, which also prevents recursion. */
+    // ---- starting keys
+
+    /** Starts as many keys as allowed. If another thread is already doing that, leaves the work to it, which also prevents recursion. */
     private void pump() {
         if (pumps.getAndIncrement() != 0) {
             return;
         }
         int seen = 1;
         do {
-            beginAsManyAsMayBe();
+            try {
+                beginAsManyAsMayBe();
+            } catch (final Throwable fault) {
+                failAsAWhole(fault);
+            }
             seen = pumps.addAndGet(-seen);
         } while (seen != 0);
     }
 
     private void beginAsManyAsMayBe() {
+        if (alarm == Alarm.DUE) {
+            alarm = Alarm.OFF;
+            if (order.isInOrder() && stage.get() == RUNNING) {
+                window.setAsideIfHung(outlook());
+            }
+        }
         try {
             boolean mayContinue = true;
-            while (mayContinue
-                    && begun < entries.size()
-                    && inFlight.get() < calls.batchConcurrency()
-                    && (nextAdmissionState != AdmissionState.DEFERRED || aborted)) {
-                mayContinue = beginNext(begun);
+            while (mayContinue && !order.isEmpty()) {
+                mayContinue = beginNext(order.peek(), Objects.requireNonNull(stage.get()));
             }
-        } catch (final Throwable fault) {
-            aborted = true;
-            begun = entries.size();
-            fail(fault);
         } finally {
-            if (bursting != null) {
-                bursting = null;
-                calls.engine().endBurst();
-            }
+            afterStarts();
         }
-        if (finishDue) {
-            finishDue = false;
-            finish();
+        if (!order.isEmpty() && alarm == Alarm.OFF && stage.get() != ENDED) {
+            setAlarm();
         }
     }
 
-    /** Returns false if the next keys should wait for more free places. */
-    private boolean beginNext(final int index) {
-        final long nowNs = calls.env().nowNs();
-        if (timesEachKey && index > 0) {
-            deadlineNs = nowNs + timeoutNs;
+    private BatchWindow.Outlook outlook() {
+        if (postponesKeys()) {
+            return BatchWindow.Outlook.NEXT_KEYS_ARE_HEALTHY;
         }
-        final long leftNs = deadlineNs - nowNs;
-        final boolean mayBegin = !aborted && leftNs > 0 && outage == null;
-        if (mayBegin && startsChunk(index)) {
-            final int concurrency = calls.batchConcurrency();
-            final int free = concurrency - inFlight.get();
-            final int left = entries.size() - index;
-            if (free < Math.min(left, concurrency / SMALLEST_CHUNK_SHARE)) {
-                return false;
-            }
-            // With two chunks in flight, client and nodes work at the same time.
-            final int wanted = left <= free ? left : Math.min(free, concurrency / 2);
-            if (wanted > Chunk.MAX_KEYS) {
-                beginBurst();
-            }
-            if (wanted > 1 && tryBeginChunk(index, Math.min(wanted, Chunk.MAX_KEYS), leftNs)) {
-                return true;
-            }
-        }
-        beginAlone(index, mayBegin ? leftNs : 0);
-        return true;
+        return calls.engine().mayLackQuorum(calls.quorumOf(kind))
+                ? BatchWindow.Outlook.NODES_ARE_OUT
+                : BatchWindow.Outlook.UNKNOWN;
     }
 
-    /** What a caller has got by waiting for capacity is for one key. */
-    private boolean startsChunk(final int index) {
-        final AdmissionState admissionState = nextAdmissionState;
-        return (admissionState == null || admissionState == AdmissionState.FIRST)
-                && fitsChunk(index)
-                && fitsChunk(index + 1)
-                && calls.engine().takesChunks(kind);
-    }
-
-    private boolean fitsChunk(final int index) {
-        return index < entries.size() && entries.length(index) <= Chunk.MAX_ENTRY_BYTES;
-    }
-
-    private boolean tryBeginChunk(final int first, final int maxCount, final long leftNs) {
-        final Part part = new Part(first, maxCount);
-        final long id = calls.engine().beginChunk(part, leftNs);
-        if (id != Engine.NO_OPERATION) {
-            started(part, id);
-        }
-        return id != Engine.NO_OPERATION;
-    }
-
-    /** Without time left, the key fails instead. */
-    private void beginAlone(final int index, final long leftNs) {
-        final byte[] key;
-        final byte[] value;
-        try {
-            key = entries.key(index);
-            value = leftNs == 0 ? Values.EMPTY : entries.value(index);
-        } catch (final ValidationException invalid) {
-            calls.engine().metrics().increment(Counter.FAILED_VALIDATION);
-            skip(index, invalid);
-            return;
-        }
-        if (leftNs == 0) {
-            skip(index, unbegun(key));
-            return;
-        }
-        beginBurst();
-        inFlight.incrementAndGet();
-        final Item item = new Item(index);
-        final Object attachment = item.attachment();
-        final long id = calls.begin(kind, key, value, wantPrevious, leftNs, HANDLER, attachment);
-        if (attachment instanceof WaitingItem caller) {
-            if (caller.admissionState() == AdmissionState.DEFERRED) {
-                inFlight.decrementAndGet();
-                deferredBytes = (long) key.length + value.length;
-                nextAdmissionState = AdmissionState.DEFERRED;
-                stall.complete(null);
-                return;
-            }
-            nextAdmissionState = AdmissionState.FIRST;
-        }
-        begun = index + 1;
-        started(item, id);
-    }
-
-    /** So that each node gets its share of several operations in one frame. */
-    private void beginBurst() {
-        if (bursting == null && calls.engine().beginBurst()) {
-            bursting = Thread.currentThread();
-        }
-    }
-
-    private void skip(final int index, final QuorateException error) {
-        begun = index + 1;
-        entries.failed(index, error);
-        end(1);
-    }
-
-    private void started(final OpenOperations.Operation operation, final long id) {
-        if (open.add(operation, id) && aborted) {
-            calls.engine().cancel(id);
-        }
-    }
-
-    /** Stores the result of a key, and returns whether it has succeeded. */
-    private boolean take(final int index, final OperationView view) {
-        final QuorateException error = view.error();
-        if (error == null) {
-            entries.succeeded(index, view);
-            return true;
-        }
-        if (error.outcome() == Outcome.INDETERMINATE) {
-            mayHaveApplied = true;
-        }
-        if (timesEachKey) {
-            watchForOutage(error);
-        }
-        entries.failed(index, error);
-        return false;
-    }
-
-    private void ended(
-            final OpenOperations.Operation operation,
-            final int keyCount,
-            final int successes,
-            final @Nullable Throwable fault) {
-        open.remove(operation);
-        inFlight.addAndGet(-keyCount);
-        if (fault != null) {
-            fail(fault);
-            abort();
-            return;
-        }
-        if (successes > 0) {
-            succeeded.addAndGet(successes);
-            failingSinceNs.set(null);
-        }
-        if (keyCount > 0) {
-            end(keyCount);
+    private void setAlarm() {
+        final boolean awaitsOthers = caller == null && window.isEmpty();
+        final long hungNs = Math.max(SHORTEST_CHECK_NS, Math.min(LONGEST_CHECK_NS, timeout.ns() / HUNG_SHARE));
+        alarm = Alarm.SET;
+        final AtomicReference<@Nullable Batch<T, R>> target = alarmTarget;
+        if (!batches.trySchedule(
+                calls.env().nowNs() + (awaitsOthers ? SHORTEST_CHECK_NS : hungNs), () -> ring(target.get()))) {
+            // The client has just closed, and now refuses the keys.
             pump();
         }
     }
 
-    private void end(final int keyCount) {
-        returnPermits(keyCount);
-        if (undecided.addAndGet(-keyCount) > 0) {
-            return;
+    private static void ring(final @Nullable Batch<?, ?> batch) {
+        if (batch != null) {
+            batch.alarm = Alarm.DUE;
+            batch.pump();
         }
-        if (bursting == Thread.currentThread()) {
-            // Dependent stages of the batch may wait for operations of their own, which the burst must not hold back.
-            finishDue = true;
+    }
+
+    /** Returns false if the key has to wait. */
+    private boolean beginNext(final int index, final BatchStage now) {
+        final int freePlaces = window.freePlaces();
+        if (now == ENDED) {
+            // Only a fault ends a batch that has keys left.
+            drop(errors().notStarted(Values.EMPTY, CANCELLED));
+            return true;
+        }
+        if ((now.startsKeys() && freePlaces <= 0) || (now instanceof BatchStage.Stalled && caller != null)) {
+            return false;
+        }
+        final long nowNs = calls.env().nowNs();
+        if (timeout.isPerKey() && (index > 0 || !order.isInOrder())) {
+            deadlineNs = nowNs + timeout.ns();
+        }
+        final long leftNs = isRefusedToTheEnd(now) ? 1 : now.startsKeys() ? deadlineNs - nowNs : 0;
+        // What a caller has got by waiting for capacity is for one key.
+        final boolean isFreeToChoose = leftNs > 0 && now == RUNNING && order.isInOrder();
+        final boolean mayPostpone = isFreeToChoose && postponesKeys();
+        final Offer offer = isFreeToChoose && !mayPostpone ? offer(index, freePlaces, leftNs) : Offer.DECLINED;
+        if (offer != Offer.DECLINED) {
+            return offer == Offer.TAKEN;
+        }
+
+        final byte[] key;
+        final byte[] value;
+        try {
+            key = entries.key(index);
+            value = leftNs <= 0 ? Values.EMPTY : entries.value(index);
+        } catch (final ValidationException invalid) {
+            calls.engine().metrics().increment(Counter.FAILED_VALIDATION);
+            skip(index, invalid);
+            return true;
+        }
+        if (leftNs <= 0) {
+            skip(index, errors().notStarted(key, now));
+        } else if (mayPostpone && calls.engine().lacksQuorum(key, calls.quorumOf(kind))) {
+            order.postpone();
         } else {
+            return tryBegin(newSingle(index), key, value, leftNs, now);
+        }
+        return true;
+    }
+
+    /** The wait for capacity has used up the call's time. The engine then refuses each key, since its error names the cause. */
+    private boolean isRefusedToTheEnd(final BatchStage now) {
+        return !timeout.isPerKey()
+                && now instanceof BatchStage.Resumed resumed
+                && resumed.admission() == AdmissionState.GAVE_UP;
+    }
+
+    /** Reads without a healthy quorum go last, so that they hold up no others. Writes keep their order, since a list may repeat a key. */
+    private boolean postponesKeys() {
+        return onlyReads()
+                && entries.size() > calls.batchConcurrency()
+                && calls.engine().mayLackQuorum(calls.quorumOf(kind));
+    }
+
+    private boolean tryBegin(
+            final Single single, final byte[] key, final byte[] value, final long leftNs, final BatchStage now) {
+        final boolean hasOwnKeys = !window.isEmpty();
+        single.admissionState(admissionOfNext(now, hasOwnKeys));
+        single.bytes = (long) key.length + value.length;
+        single.lastNumber = window.enter(1, single.bytes);
+        single.begin(key, value, leftNs);
+        if (single.admissionState() != AdmissionState.DEFERRED) {
+            order.remove(1);
+            stage.compareAndSet(now, isRefusedToTheEnd(now) ? now : RUNNING);
+            single.onStarted();
+            return true;
+        }
+        window.withdraw(single.bytes);
+        if (!(now instanceof BatchStage.Stalled stalled) || stalled.isBehindOwnKeys()) {
+            stage.compareAndSet(now, new BatchStage.Stalled(single.bytes, deadlineNs, hasOwnKeys));
+        }
+        if (caller != null) {
+            caller.wake();
+        }
+        return false;
+    }
+
+    /** A full client refuses a new future, but not the rest of a batch that it has admitted. */
+    private AdmissionState admissionOfNext(final BatchStage now, final boolean hasOwnKeys) {
+        if (now instanceof BatchStage.Resumed resumed) {
+            return resumed.admission();
+        }
+        final boolean isOverdue =
+                now instanceof BatchStage.Stalled stalled && calls.env().nowNs() - stalled.untilNs() >= 0;
+        isAdmitted |= hasOwnKeys || succeeded.get() > 0;
+        final boolean mayWait = caller != null || hasOwnKeys || (isAdmitted && !isOverdue);
+        return mayWait ? AdmissionState.FIRST : AdmissionState.GAVE_UP;
+    }
+
+    /** The engine has taken the next keys as one operation. Returns the first one's number in the window. */
+    final int onTaken(final int count) {
+        isAdmitted = true;
+        order.remove(count);
+        return window.enter(count, 0);
+    }
+
+    private void skip(final int index, final QuorateException error) {
+        drop(error);
+        entries.failed(index, error);
+        countEnds(1);
+    }
+
+    /** Takes the next key, and ends its trace. */
+    private void drop(final QuorateException error) {
+        order.remove(1);
+        final GuardedTrace trace = tracedSkips++ < MAX_TRACED_SKIPS ? traces.beginTrace() : null;
+        if (trace != null) {
+            trace.onEnd(error);
+        }
+    }
+
+    private BatchErrors errors() {
+        if (errors == null) {
+            errors = new BatchErrors(kind, entries.size(), timeout.ns(), calls.quorumOf(kind));
+        }
+        return errors;
+    }
+
+    // ---- results
+
+    final void keyFailed(final int index, final QuorateException error) {
+        if (error.outcome() == Outcome.INDETERMINATE) {
+            mayHaveApplied = true;
+        }
+        // An invalid key says nothing about the cluster.
+        if (timeout.isPerKey() && (error.retryable() || error instanceof InDoubtException)) {
+            final long nowNs = calls.env().nowNs();
+            final Long sinceNs = failingSinceNs.compareAndExchange(null, nowNs);
+            if (sinceNs != null && nowNs - sinceNs >= timeout.ns()) {
+                stage.updateAndGet(now -> now.startsKeys() ? new BatchStage.Outage(error) : now);
+            }
+        }
+        entries.failed(index, error);
+    }
+
+    private void countEnds(final int keyCount) {
+        if (caller != null) {
+            caller.returnPermits(keyCount);
+        }
+        if (undecided.addAndGet(-keyCount) == 0) {
             finish();
         }
     }
 
-    private void finish() {
+    /** Every key has its result. */
+    void finish() {
+        if (!tryEnd()) {
+            return;
+        }
         final R whole;
         try {
-
             if (isCancelRequested()) {
                 fail(cancelled());
                 return;
@@ -415,173 +396,174 @@ public final class Batch<R> extends CallFuture<R> {
         succeed(whole);
     }
 
-    private QuorateException unbegun(final byte[] key) {
-        if (unbegunCount++ < MAX_OWN_ERRORS) {
-            return unbegun("key \"" + KeyText.of(key) + '"');
+    private void failAsAWhole(final Throwable fault) {
+        if (tryEnd()) {
+            fail(fault);
+            abort();
         }
-        if (sharedError == null) {
-            sharedError = unbegun("a key");
-        }
-        return sharedError;
     }
 
-    private QuorateException unbegun(final String key) {
-        final String what = kind + " of " + key + " was not started: ";
-        if (aborted) {
-            return new OperationCancelledException(what + "its batch was cancelled", ErrorDetails.TRANSIENT);
+    private boolean tryEnd() {
+        final boolean isFirst = stage.getAndSet(ENDED) != ENDED;
+        alarmTarget.set(null);
+        if (isFirst && isAccepted) {
+            batches.leave();
         }
-        final long timeoutMs = TimeUnit.NANOSECONDS.toMillis(timeoutNs);
-        final QuorateException cause = outage;
-        final String why = cause == null
-                ? "the " + timeoutMs + " ms deadline of its batch of " + entries.size() + " keys had passed"
-                : "the keys before it had all failed for " + timeoutMs + " ms; repeat it when the cluster answers";
-        return new QuorumNotMetException(
-                what + why,
-                QuorumNotMetException.Reason.DEADLINE,
-                calls.quorumOf(kind),
-                0,
-                new ErrorDetails(Outcome.NOT_APPLIED, null, true, List.of(), cause));
+        return isFirst;
     }
 
-    /** An invalid key says nothing about the cluster, so only retryable errors count. */
-    private void watchForOutage(final QuorateException error) {
-        if (error.retryable()) {
-            final long nowNs = calls.env().nowNs();
-            final Long sinceNs = failingSinceNs.compareAndExchange(null, nowNs);
-            if (sinceNs != null && nowNs - sinceNs >= timeoutNs) {
-                outage = error;
-            }
-        }
+    @Override
+    final boolean onlyReads() {
+        return kind == OperationKind.GET || kind == OperationKind.ATOMIC_GET;
     }
 
     private OperationCancelledException cancelled() {
-        final Outcome outcome = kind != OperationKind.GET && (mayHaveApplied || succeeded.get() > 0)
-                ? Outcome.INDETERMINATE
-                : Outcome.NOT_APPLIED;
+        final boolean isInDoubt = !onlyReads() && (mayHaveApplied || succeeded.get() > 0);
         return new OperationCancelledException(
                 "a batch of " + entries.size() + ' ' + kind + "s was cancelled when " + succeeded.get()
                         + " had succeeded",
-                new ErrorDetails(outcome, null, true, List.of(), null));
+                new ErrorDetails(
+                        isInDoubt ? Outcome.INDETERMINATE : Outcome.NOT_APPLIED,
+                        null,
+                        !isInDoubt || isSafeToRepeat(),
+                        List.of(),
+                        null));
     }
 
-    /** A key of a batch whose caller is blocked. */
-    private static final class WaitingItem extends WaitingCaller {
-        private final Batch<?>.Item item;
+    /** An operation of the batch, as the engine sees it. */
+    abstract class Member extends OpenOperations.Operation implements TraceSource {
 
-        WaitingItem(final Batch<?>.Item item, final AdmissionState admissionState) {
-            this.item = item;
-            admissionState(admissionState);
+        /** In the {@link BatchWindow}. */
+        int lastNumber;
+
+        long bytes;
+
+        @Override
+        public final boolean hasBlockedCaller() {
+            return caller != null;
+        }
+
+        @Override
+        public final boolean mayStartWhileClosing() {
+            return isAccepted && !batches.isClosed();
+        }
+
+        @Override
+        public final @Nullable GuardedTrace beginTrace() {
+            return traces.beginTrace();
+        }
+
+        /** As {@link #cancel}, from within the engine's start of it. */
+        void cancelAtStart() {
+            cancel();
+        }
+
+        /** From now on it can be cancelled. */
+        final void onStarted() {
+            if (open.add(this) && (stage.get() == CANCELLED || stage.get() == ENDED)) {
+                cancelAtStart();
+            }
+        }
+
+        /** After its keys have stored their results. A fault has kept some from that. */
+        final void onEnded(final int keyCount, final int successes, final @Nullable Throwable fault) {
+            open.remove(this);
+            if (fault != null) {
+                failAsAWhole(fault);
+                return;
+            }
+            if (successes > 0) {
+                succeeded.addAndGet(successes);
+                failingSinceNs.set(null);
+            }
+            if (keyCount > 0) {
+                window.leave(lastNumber, keyCount, bytes, successes > 0);
+                countEnds(keyCount);
+                pump();
+            }
         }
     }
 
     /** A key with an operation of its own. */
-    private final class Item extends OpenOperations.Operation implements Chunk.Successor {
+    abstract class Single extends Member {
 
-        private final int index;
-
-        Item(final int index) {
-            this.index = index;
-        }
-
-        @Override
-        public DecisionHandler handler() {
-            return HANDLER;
-        }
-
-        @Override
-        public Object attachment() {
-            final AdmissionState admissionState = nextAdmissionState;
-            return admissionState == null ? this : new WaitingItem(this, admissionState);
-        }
-
-        @Override
-        public void onStarted(final long operationId) {
-            started(this, operationId);
-        }
-
-        void decided(final OperationView view) {
-            final boolean isOk;
-            try {
-                isOk = take(index, view);
-            } catch (final Throwable fault) {
-                ended(this, 1, 0, fault);
-                return;
-            }
-            ended(this, 1, isOk ? 1 : 0, null);
-        }
+        /** The engine starts, refuses or defers it. */
+        abstract void begin(byte[] key, byte[] value, long leftNs);
     }
 
-    /** Keys that share an operation. */
-    private final class Part extends OpenOperations.Operation implements Chunk {
+    /** The thread of a blocking call. It queues for capacity on behalf of the keys, as for a single call. */
+    private final class BlockedCaller {
 
-        private final int first;
-        private int offeredCount;
-        private int offeredBytes;
-        private int decidedCount;
-        private int successes;
+        /** What it has taken from the {@link Pacing}. */
+        private final AtomicInteger permits = new AtomicInteger();
 
-        Part(final int first, final int maxCount) {
-            this.first = first;
-            while (offeredCount < maxCount && fitsChunk(first + offeredCount)) {
-                offeredBytes += (int) entries.length(first + offeredCount++);
+        private volatile CompletableFuture<@Nullable Void> stall = new CompletableFuture<>();
+
+        void awaitPermits() {
+            // A longer batch would keep its permits for too long.
+            if (entries.size() > 1 && entries.size() <= calls.batchConcurrency()) {
+                try {
+                    permits.set(calls.pacing().awaitBatch(entries.size(), timeout.ns()));
+                } catch (final InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    stage.set(CANCELLED);
+                }
             }
         }
 
-        @Override
-        public OperationKind kind() {
-            return kind;
+        void returnPermits(final int count) {
+            if (permits.get() > 0) {
+                calls.pacing().endBatch(Math.max(0, Math.min(count, permits.getAndAdd(-count))));
+            }
         }
 
-        @Override
-        public boolean wantsPrevious() {
-            return wantPrevious;
+        void wake() {
+            stall.complete(null);
         }
 
-        @Override
-        public boolean hasBlockedCaller() {
-            return nextAdmissionState != null;
+        void serveStalls() throws InterruptedException {
+            try {
+                while (awaitStall()) {
+                    stall = new CompletableFuture<>();
+                    if (stage.get() instanceof BatchStage.Stalled stalled) {
+                        resume(stalled);
+                    }
+                }
+            } finally {
+                returnPermits(entries.size());
+            }
         }
 
-        @Override
-        public int offeredCount() {
-            return offeredCount;
+        private void resume(final BatchStage.Stalled stalled) throws InterruptedException {
+            final AdmissionState admission = calls.gate().await(stalled.bytes(), stalled.untilNs());
+            try {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                final boolean triesAgain = admission == AdmissionState.GAVE_UP && stalled.isBehindOwnKeys();
+                stage.compareAndSet(stalled, triesAgain ? RUNNING : new BatchStage.Resumed(admission));
+                pump();
+            } finally {
+                calls.gate().release(admission, stalled.bytes());
+            }
         }
 
-        @Override
-        public int offeredBytes() {
-            return offeredBytes;
-        }
-
-        @Override
-        public byte[] key(final int position) {
-            return entries.key(first + position);
-        }
-
-        @Override
-        public byte[] value(final int position) {
-            return entries.value(first + position);
-        }
-
-        @Override
-        public Chunk.Successor newSuccessor(final int position) {
-            return new Item(first + position);
-        }
-
-        @Override
-        public void onTaken(final int count) {
-            inFlight.addAndGet(count);
-            begun = first + count;
-        }
-
-        @Override
-        public void onDecided(final int position, final OperationView view) {
-            successes += take(first + position, view) ? 1 : 0;
-            decidedCount++;
-        }
-
-        @Override
-        public void onEnd(final @Nullable Throwable fault) {
-            ended(this, decidedCount, successes, fault);
+        /** Returns false at the end of the batch, or once it is overdue. */
+        private boolean awaitStall() throws InterruptedException {
+            final CompletableFuture<Object> event = anyOf(Batch.this, stall);
+            while (true) {
+                final long untilNs = deadlineNs;
+                try {
+                    Margin.get(event, untilNs - calls.env().nowNs(), BlockingCalls.MARGIN_NS);
+                    return !isDone();
+                } catch (final ExecutionException e) {
+                    return false;
+                } catch (final TimeoutException e) {
+                    if (untilNs == deadlineNs) {
+                        return false;
+                    }
+                }
+            }
         }
     }
 }

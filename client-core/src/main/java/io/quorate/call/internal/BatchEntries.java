@@ -1,6 +1,5 @@
 package io.quorate.call.internal;
 
-import io.quorate.engine.OperationView;
 import io.quorate.error.QuorateException;
 
 /**
@@ -8,9 +7,10 @@ import io.quorate.error.QuorateException;
  *
  * <p><b>Threads.</b> Any, but one at a time for each index.
  *
+ * @param <T> result of one key
  * @param <R> the result of the whole batch
  */
-public interface BatchEntries<R> {
+public interface BatchEntries<T, R> {
 
     int size();
 
@@ -23,8 +23,12 @@ public interface BatchEntries<R> {
     /** Like {@link #key}; empty unless it is a put. */
     byte[] value(int index);
 
-    /** The view is valid only during the call. */
-    void succeeded(int index, OperationView view);
+    /** Whether the next plain writes should fetch the values that they replace. */
+    default boolean wantsPrevious() {
+        return false;
+    }
+
+    void succeeded(int index, T result);
 
     void failed(int index, QuorateException error);
 

@@ -50,6 +50,10 @@ public abstract class CallFuture<T> extends OwnThreadFuture<T> {
         return true;
     }
 
+    boolean onlyReads() {
+        return false;
+    }
+
     final boolean isCancelRequested() {
         return isCancelRequested;
     }
@@ -84,7 +88,10 @@ public abstract class CallFuture<T> extends OwnThreadFuture<T> {
             if (error != null) {
                 completeExceptionally(cancellation(error));
             }
-            if (!isDone()) {
+            if (!isDone() && onlyReads()) {
+                completeExceptionally(cancellation(
+                        new OperationCancelledException("the read was cancelled", ErrorDetails.TRANSIENT)));
+            } else if (!isDone()) {
                 // Another thread is at work on it, so assume that the write may have been applied.
                 completeExceptionally(cancellation(new OperationCancelledException(
                         "the operation was cancelled inside a callback, or while another thread was working on it; a write may have been applied",

@@ -167,6 +167,10 @@ public record Calls(Engine engine, Env env, Faults faults, long requestTimeoutNs
 
     int quorumOf(final OperationKind kind) {
         final Replication replication = engine.replication();
-        return kind == OperationKind.GET ? replication.readQuorum() : replication.writeQuorum();
+        return switch (kind) {
+            case GET -> replication.readQuorum();
+            case PUT, DELETE -> replication.writeQuorum();
+            case ATOMIC_GET, ATOMIC_WRITE -> replication.ring().replicationFactor() / 2 + 1;
+        };
     }
 }

@@ -44,7 +44,7 @@ public final class Faults {
         }
     }
 
-    void report(final String where, final Throwable fault) {
+    public void report(final String where, final Throwable fault) {
         metrics.increment(Counter.HANDLER_FAULTS);
         LOG.warn("{} threw; this does not change the outcome of any operation", where, fault);
         try {
@@ -55,7 +55,7 @@ public final class Faults {
         }
     }
 
-    void warn(final String warning) {
+    public void warn(final String warning) {
         LOG.warn(warning);
         try {
             listener.onConfigurationWarning(warning);

@@ -1,29 +1,34 @@
 package io.quorate.call.internal;
 
+import io.quorate.engine.internal.slot.WaitingCaller;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The undecided operations of a batch, for its cancellation. An operation may end before its starter has its id.
+ * The undecided operations of a batch, for its cancellation. An operation may end before its starter has added it.
  *
- * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> Only {@link #ids}, so a hand-over cannot fail here.
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> Only {@link #toList}, so a hand-over cannot fail here.
  */
 final class OpenOperations {
 
     /** A link of the list, which is a ring. */
-    static class Operation {
+    static class Operation extends WaitingCaller {
 
         private Operation previous = this;
         private Operation next = this;
-        private long id;
+
         private boolean hasEnded;
+
+        /** Does nothing if it has ended. Never waits. */
+        void cancel() {}
     }
 
     private final Operation head = new Operation();
 
     /** Returns false if it has ended already. */
-    synchronized boolean add(final Operation operation, final long id) {
+    synchronized boolean add(final Operation operation) {
         if (!operation.hasEnded) {
-            operation.id = id;
+
             operation.previous = head.previous;
             operation.next = head;
             head.previous.next = operation;
@@ -39,9 +44,8 @@ final class OpenOperations {
     }
 
     /** Oldest first. */
-    synchronized long[] ids() {
+    synchronized List<Operation> toList() {
         return Stream.iterate(head.next, link -> link != head, link -> link.next)
-                .mapToLong(link -> link.id)
-                .toArray();
+                .toList();
     }
 }

@@ -23,6 +23,7 @@ public class OwnThreadFuture<T> extends CompletableFuture<T> {
 
     @Override
     public final T join() {
+        beforeRead();
         refuseToBlock("join");
         try {
             return super.join();
@@ -34,6 +35,7 @@ public class OwnThreadFuture<T> extends CompletableFuture<T> {
 
     @Override
     public final T get() throws InterruptedException, ExecutionException {
+        beforeRead();
         refuseToBlock("get");
         try {
             return super.get();
@@ -46,6 +48,7 @@ public class OwnThreadFuture<T> extends CompletableFuture<T> {
     @Override
     public final T get(final long timeout, final TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
+        beforeRead();
         if (timeout > 0) {
             refuseToBlock("get");
         }
@@ -62,6 +65,9 @@ public class OwnThreadFuture<T> extends CompletableFuture<T> {
     public <U> CompletableFuture<U> newIncompleteFuture() {
         return new OwnThreadFuture<>(engine);
     }
+
+    /** A caller is about to take the result by {@code join} or {@code get}. */
+    void beforeRead() {}
 
     private void refuseToBlock(final String what) {
         if (!isDone()) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the result
  */
-public final class ResourceFuture<T> extends ManagedFuture<T> {
+public class ResourceFuture<T> extends ManagedFuture<T> {
 
     private final Engine engine;
     private volatile boolean isAbandoned;
@@ -31,6 +31,11 @@ public final class ResourceFuture<T> extends ManagedFuture<T> {
     @Override
     public boolean complete(final T value) {
         return !isAbandoned && super.complete(value);
+    }
+
+    /** False as soon as its caller begins to give up. */
+    public final boolean isAwaited() {
+        return !isAbandoned && !isDone();
     }
 
     /** The stage ends first, or it would show the cancellation in place of its own timeout. */

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal;
 
 import io.quorate.engine.OperationView;
+import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.metrics.OperationKind;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Guarantee.</b> Each key that the engine takes gets one {@link #onDecided}, or is handed over. Then comes one
  * {@link #onEnd}. <b>Threads.</b> As {@link DecisionHandler}.
  */
-public interface Chunk {
+public interface Chunk extends TraceSource {
 
     int MAX_KEYS = 128;
 
@@ -34,6 +35,9 @@ public interface Chunk {
 
     /** Whether a thread waits for the batch, so that its end runs no user code. */
     boolean hasBlockedCaller();
+
+    /** Whether its batch is one that a closing client still waits for. */
+    boolean mayStartWhileClosing();
 
     /** How many keys the engine may take, at most {@link #MAX_KEYS}. */
     int offeredCount();

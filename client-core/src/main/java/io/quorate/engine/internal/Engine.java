@@ -4,6 +4,7 @@ import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
+import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.OperationKind;
 import io.quorate.version.Version;
@@ -127,6 +128,21 @@ public interface Engine {
      */
     default long beginChunk(final Chunk chunk, final long timeoutNs) {
         return NO_OPERATION;
+    }
+
+    /** Captures the context of a batch's caller, on that thread. */
+    default TraceSource traceBatch(final OperationKind kind, final int keyCount) {
+        return TraceSource.NONE;
+    }
+
+    /** Whether so many nodes are unhealthy that some keys may lack a quorum of this size. */
+    default boolean mayLackQuorum(final int quorum) {
+        return false;
+    }
+
+    /** Whether a key has fewer healthy replicas than that. */
+    default boolean lacksQuorum(final byte[] key, final int quorum) {
+        return false;
     }
 
     /**

@@ -25,6 +25,7 @@ final class Heartbeat {
     private final ReadRepairer repairer;
     private final ReadPlanner reads;
     private final AtomicEngine atomic;
+    private final OpenBatches batches;
 
     private final GuardedListener listener;
     private final Env env;
@@ -36,6 +37,7 @@ final class Heartbeat {
             final ReadRepairer repairer,
             final ReadPlanner reads,
             final AtomicEngine atomic,
+            final OpenBatches batches,
             final GuardedListener listener,
             final Env env) {
         this.shards = shards;
@@ -43,6 +45,7 @@ final class Heartbeat {
         this.repairer = repairer;
         this.reads = reads;
         this.atomic = atomic;
+        this.batches = batches;
 
         this.listener = listener;
         this.env = env;
@@ -78,6 +81,7 @@ final class Heartbeat {
             repairer.run(nowNs);
             reads.tick(nowNs);
             atomic.tick();
+            batches.tick(nowNs);
         } catch (final Throwable fault) {
             listener.onFault(TIMER, fault);
             // Wake up again soon, for anything that could not request its next wake-up.

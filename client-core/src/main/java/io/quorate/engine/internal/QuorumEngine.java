@@ -10,6 +10,7 @@ import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.engine.internal.operation.Admission;
 import io.quorate.engine.internal.operation.ChunkSlot;
 import io.quorate.engine.internal.operation.ChunkStart;
@@ -92,6 +93,7 @@ public final class QuorumEngine implements Engine {
     private final ReadRepairer repairer;
     private final OperationStart start;
     private final ChunkStart chunks;
+    private final OpenBatches batches;
     private final AtomicEngine atomic;
     private final RingManager rings;
     private final Heartbeat heartbeat;
@@ -143,6 +145,7 @@ public final class QuorumEngine implements Engine {
         final EngineConfig.Limits limits = config.limits();
         final RepairQueue repairQueue = new RepairQueue(env, limits.maxPendingRepairs(), limits.repairsPerSecond());
         this.gate = newGate(config, env);
+        this.batches = new OpenBatches(env);
         this.window = new SendWindow(() -> windowCapacity(limits.maxInFlight()));
         this.slots = new SlotPool<>(
                 limits.maxInFlight() + limits.maxLingering() + Shards.SPARE_SLOTS + ChunkStart.MAX_SLOTS);
@@ -213,7 +216,7 @@ public final class QuorumEngine implements Engine {
                         new Node(descriptor, config, replication, env, transport, metrics, listener, watcher, shards),
                 start::longestTimeoutNs,
                 shards::onRingChanged);
-        this.heartbeat = new Heartbeat(shards, rings, repairer, reads, atomic, listener, env);
+        this.heartbeat = new Heartbeat(shards, rings, repairer, reads, atomic, batches, listener, env);
         this.watchdog = new Watchdog(shards.stuck(), atomic, heartbeat, gate, stuckThreads, env);
 
         slots.makeSlotsWith(index -> new OperationSlot(
@@ -402,6 +405,23 @@ public final class QuorumEngine implements Engine {
     }
 
     @Override
+    public TraceSource traceBatch(final OperationKind kind, final int keyCount) {
+        return listener.onBatchStart(kind, keyCount);
+    }
+
+    @Override
+    public boolean mayLackQuorum(final int quorum) {
+        final Topology current = topology.get();
+        return current != null && current.mayLackQuorum(quorum);
+    }
+
+    @Override
+    public boolean lacksQuorum(final byte[] key, final int quorum) {
+        final Topology current = topology.get();
+        return current != null && current.lacksQuorum(key, quorum);
+    }
+
+    @Override
     public boolean beginBurst() {
         return shards.beginBurst();
     }
@@ -466,6 +486,9 @@ public final class QuorumEngine implements Engine {
         if (type.isInstance(gate)) {
             return type.cast(gate);
         }
+        if (type.isInstance(batches)) {
+            return type.cast(batches);
+        }
         return type.isInstance(stamps) ? type.cast(stamps) : Engine.super.part(type);
     }
 
@@ -484,9 +507,13 @@ public final class QuorumEngine implements Engine {
         if (!running.compareAndSet(true, false)) {
             return;
         }
+        batches.beginDrain();
         atomic.endWaits();
         awaitIdle(drainNs);
         window.close();
+        batches.close();
+        // Wakes the callers that still wait for the start.
+        gate.open();
         atomic.close();
         shards.close();
         awaitDecisions();
@@ -504,7 +531,9 @@ public final class QuorumEngine implements Engine {
     private void awaitDecisions() {
         boolean wasInterrupted = false;
         for (int i = 0;
-                i < MAX_CLOSE_POLLS && (gate.operations() > 0 || !shards.hasClosed()) && !onTransportThread();
+                i < MAX_CLOSE_POLLS
+                        && (!batches.isEmpty() || gate.operations() > 0 || !shards.hasClosed())
+                        && !onTransportThread();
                 i++) {
             wasInterrupted |= Thread.interrupted();
             LockSupport.parkNanos(this, DRAIN_POLL_NS);
@@ -517,7 +546,7 @@ public final class QuorumEngine implements Engine {
     /** Waits for a limited time until no operation is in progress. An interrupt ends the wait and stays set. */
     private void awaitIdle(final long maxNs) {
         final long deadlineNs = env.nowNs() + maxNs;
-        while ((!atomic.haveWaitsEnded() || gate.operations() + shards.lingeringCount() > 0)
+        while ((!batches.isEmpty() || !atomic.haveWaitsEnded() || gate.operations() + shards.lingeringCount() > 0)
                 && deadlineNs - env.nowNs() > 0
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(this, DRAIN_POLL_NS);

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.OperationView;
+import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.slot.StuckShards;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.QuorateException;
@@ -247,6 +248,16 @@ class WatchdogTest {
         @Override
         public boolean wantsPrevious() {
             return false;
+        }
+
+        @Override
+        public boolean mayStartWhileClosing() {
+            return false;
+        }
+
+        @Override
+        public GuardedTrace beginTrace() {
+            return null;
         }
 
         @Override

@@ -10,6 +10,7 @@ import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.TracingListener;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>On the node.</b> Every request carries the id of its operation's span as its request id.
  *
- * <p><b>Threads.</b> Thread-safe. The caller's span is the one that is current when the operation is started.
+ * <p><b>Threads.</b> Thread-safe. The caller's span is the one that is current when the operation or its batch is started.
  */
 public class QuorateTracing implements TracingListener {
     private static final String[] NAMES = names();
@@ -68,7 +69,16 @@ public class QuorateTracing implements TracingListener {
 
     @Override
     public final @Nullable OperationTrace onStart(final OperationKind operation) {
+        return begin(operation, Context.current());
+    }
+
+    @Override
+    public final Supplier<@Nullable OperationTrace> onBatchStart(final OperationKind operation, final int keyCount) {
         final Context context = Context.current();
+        return () -> begin(operation, context);
+    }
+
+    private @Nullable OperationTrace begin(final OperationKind operation, final Context context) {
         final SpanContext caller = Span.fromContext(context).getSpanContext();
         if (caller.isValid() ? !caller.isSampled() : !isDrawn()) {
             return null;

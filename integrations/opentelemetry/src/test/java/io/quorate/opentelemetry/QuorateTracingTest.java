@@ -20,11 +20,15 @@ import io.quorate.QuorateClient;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.transport.inprocess.EmbeddedCluster;
+import io.quorate.transport.inprocess.EmbeddedNode;
 import java.lang.management.ManagementFactory;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 @SuppressWarnings("try") // a scope only has to be there
@@ -72,6 +76,29 @@ class QuorateTracingTest {
             assertEquals(
                     ValidationException.class.getName(), refused.getAttributes().get(ERROR));
             assertEquals(StatusCode.ERROR, refused.getStatus().getStatusCode());
+        }
+    }
+
+    @Test
+    void shouldPutEveryKeyBelowTheCallerWhenABatchOutlivesItsScope() {
+        try (OpenTelemetrySdk sdk = sdk(Sampler.alwaysOn());
+                EmbeddedCluster cluster = EmbeddedCluster.start(3);
+                QuorateClient client = client(cluster, new QuorateTracing(sdk))) {
+            final Span caller = sdk.getTracer("test").spanBuilder("caller").startSpan();
+            final CompletableFuture<?> batch;
+            cluster.nodes().forEach(EmbeddedNode::pause);
+            try (Scope scope = caller.makeCurrent()) {
+                batch = client.async()
+                        .getAll(IntStream.range(0, 300)
+                                .mapToObj(Integer::toString)
+                                .toList());
+            }
+            cluster.nodes().forEach(EmbeddedNode::resume);
+            batch.join();
+
+            assertEquals(
+                    Collections.nCopies(300, caller.getSpanContext().getSpanId()),
+                    named("get").stream().map(SpanData::getParentSpanId).toList());
         }
     }
 

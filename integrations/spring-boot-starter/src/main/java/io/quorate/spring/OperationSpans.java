@@ -6,6 +6,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.TracingListener;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gives an operation a span if its caller's span is sampled. Other operations cost a look at the current span. Keys and values are not shown. */
@@ -21,7 +22,16 @@ final class OperationSpans implements TracingListener {
 
     @Override
     public @Nullable OperationTrace onStart(final OperationKind operation) {
+        return begin(operation, tracer.currentSpan());
+    }
+
+    @Override
+    public Supplier<@Nullable OperationTrace> onBatchStart(final OperationKind operation, final int keyCount) {
         final Span caller = tracer.currentSpan();
+        return () -> begin(operation, caller);
+    }
+
+    private @Nullable OperationTrace begin(final OperationKind operation, final @Nullable Span caller) {
         if (caller == null || !Boolean.TRUE.equals(caller.context().sampled())) {
             return null;
         }

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.AsyncAtomicKeys;
+import io.quorate.AsyncAtomicMap;
 import io.quorate.AsyncQuorateClient;
+import io.quorate.AsyncQuorateMap;
 import io.quorate.AtomicKeys;
 import io.quorate.AtomicMap;
 import io.quorate.AtomicResult;
@@ -22,6 +24,7 @@ import io.quorate.Lease;
 import io.quorate.PutResult;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateMap;
+import io.quorate.error.BatchFailedException;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
@@ -57,7 +60,7 @@ import org.junit.jupiter.api.function.Executable;
 class EveryMethodTest {
     private static final long SEED = Long.getLong("quorate.seed", System.nanoTime());
     private static final int ROUNDS = Integer.getInteger("quorate.rounds", 12);
-    private static final Set<String> WITHOUT_KEY = Set.of(
+    private static final Set<String> NOT_MODELLED = Set.of(
             "async",
             "callbacks",
             "atomic",
@@ -68,6 +71,7 @@ class EveryMethodTest {
             "withExpiry",
             "withLeaseText",
             "asCache",
+            "withLease",
             "cancel",
             "close",
             "nodes",
@@ -86,7 +90,11 @@ class EveryMethodTest {
     private final Map<String, String> plain = new HashMap<>();
     private final Map<String, String> atomic = new HashMap<>();
 
-    private record Target(Object view, Method method, boolean isAtomic) {}
+    private record Target(Object view, Method method, boolean isAtomic) {
+        boolean isMap() {
+            return view instanceof QuorateMap || view instanceof AsyncQuorateMap;
+        }
+    }
 
     @BeforeAll
     static void printSeed() {
@@ -106,13 +114,15 @@ class EveryMethodTest {
         add(targets, AsyncQuorateClient.class, client.async());
         add(targets, CallbackQuorateClient.class, client.callbacks());
         add(targets, QuorateMap.class, client.map("m", Codec.TEXT));
+        add(targets, AsyncQuorateMap.class, client.async().map("m", Codec.TEXT));
+        add(targets, AsyncAtomicMap.class, client.atomic().async().map("m", Codec.TEXT));
         add(targets, AtomicKeys.class, client.atomic());
         add(targets, AsyncAtomicKeys.class, client.atomic().async().withTtl(Duration.ofDays(1)));
         add(targets, AtomicMap.class, client.atomic().map("m", Codec.TEXT));
         for (int round = 0; round < ROUNDS; round++) {
             Collections.shuffle(targets, random);
             for (final Target target : targets) {
-                final String prefix = target.view instanceof QuorateMap ? "m/" : "";
+                final String prefix = target.isMap() ? "m/" : "";
                 final ModelCall call = new ModelCall(target.method, prefix, random, key -> versionFor(target, key));
                 final String arguments = Arrays.deepToString(call.arguments);
                 try {
@@ -203,7 +213,7 @@ class EveryMethodTest {
                 .filter(method -> method.getDeclaringClass() != Object.class
                         && !Modifier.isStatic(method.getModifiers())
                         && !List.of(method.getParameterTypes()).contains(InDoubtException.class)
-                        && !WITHOUT_KEY.contains(method.getName()))
+                        && !NOT_MODELLED.contains(method.getName()))
                 .sorted(Comparator.comparing(Method::toString))
                 .forEach(method -> targets.add(
                         new Target(view, method, type.getSimpleName().contains("Atomic"))));
@@ -216,7 +226,7 @@ class EveryMethodTest {
     }
 
     private void check(final Target target, final ModelCall call) throws Exception {
-        final String name = target.method.getName();
+        final String name = target.method.getName().replace("Bytes", "");
         final Map<String, String> model = target.isAtomic ? atomic : plain;
         final String key = call.keys.isEmpty() ? null : call.keys.get(0);
         final String before = model.get(key);
@@ -235,6 +245,8 @@ class EveryMethodTest {
         final Object result = invoke(target, call);
         if (call.isMisuse) {
             assertInstanceOf(RuntimeException.class, result);
+        } else if (name.contains("All") && target.isMap()) {
+            checkMapBatch(name, call, result, model);
         } else if (name.contains("All")) {
             checkBatch(name, call, result, model);
         } else if (key == null || call.values.contains(null) || name.equals("purge")) {
@@ -285,17 +297,42 @@ class EveryMethodTest {
         for (int i = 0; i < results.size(); i++) {
             final String key = call.keys.get(i);
             final KeyResult<?> one = (KeyResult<?>) results.get(i);
-            if (key == null || (name.startsWith("put") && call.values.get(i) == null)) {
+            if (isInvalid(call, i)) {
                 assertInstanceOf(ValidationException.class, one.error());
-            } else if (one.orElseThrow() instanceof PutResult put) {
-                if (put.version().compareTo(newest.getOrDefault(key, Version.NONE)) > 0) {
-                    newest.put(key, put.version());
+            } else if (!call.values.isEmpty()) {
+                final Version version =
+                        one.orElseThrow() instanceof PutResult put ? put.version() : (Version) one.result();
+                if (version.compareTo(newest.getOrDefault(key, Version.NONE)) > 0) {
+                    newest.put(key, version);
                     model.put(key, call.values.get(i));
                 }
-            } else if (one.result() instanceof DeleteResult) {
+            } else if (one.orElseThrow() instanceof DeleteResult || one.result() instanceof Boolean) {
                 model.remove(key);
             } else {
                 assertEquals(model.get(key), valueOf(one.result()));
+            }
+        }
+    }
+
+    private static boolean isInvalid(final ModelCall call, final int index) {
+        return call.keys.get(index) == null || (!call.values.isEmpty() && call.values.get(index) == null);
+    }
+
+    private static void checkMapBatch(
+            final String name, final ModelCall call, final Object result, final Map<String, String> model) {
+        if (result instanceof ValidationException) {
+            // What cannot be encoded stops the batch before its first key.
+            assertTrue(call.keys.contains(null) || call.values.contains(null));
+            return;
+        }
+        final Map<String, ?> failures = result instanceof BatchFailedException failed ? failed.failures() : Map.of();
+        for (int i = 0; i < call.keys.size(); i++) {
+            assertEquals(isInvalid(call, i), failures.containsKey(call.textKeys.get(i)));
+            if (name.equals("getAll") && failures.isEmpty()) {
+                assertEquals(model.get(call.keys.get(i)), ModelCall.raw((String)
+                        ((Map<?, ?>) result).get(call.textKeys.get(i))));
+            } else if (!name.equals("getAll") && !isInvalid(call, i)) {
+                model.put(call.keys.get(i), call.values.isEmpty() ? null : call.values.get(i));
             }
         }
     }

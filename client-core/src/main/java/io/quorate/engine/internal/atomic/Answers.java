@@ -4,6 +4,7 @@ import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.slot.AdmissionGate;
+import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Verdict;
@@ -55,12 +56,14 @@ final class Answers {
     }
 
     private <T> void answer(final AtomicCall call, final BiConsumer<AtomicCall.Handler, T> method, final T end) {
+        final boolean isBlocked = WaitingCaller.isBlocked(call.handler.caller());
         // A blocking call has no continuations, but should not return before the listener has heard of it.
-        if (call.handler.lease() != null || (call.handler.caller() != null && listener.isSilent())) {
+        if (call.handler.lease() != null || (isBlocked && listener.isSilent())) {
             runGuarded(call, method, end);
         } else {
-            final Mailbox.TaskKind kind =
-                    call.handler.caller() == null ? Mailbox.TaskKind.CONTINUATION : Mailbox.TaskKind.WAKE_UP;
+            final Mailbox.TaskKind ofBlocked =
+                    call.handler.isOfBatch() ? Mailbox.TaskKind.BATCH_STEP : Mailbox.TaskKind.WAKE_UP;
+            final Mailbox.TaskKind kind = isBlocked ? ofBlocked : Mailbox.TaskKind.CONTINUATION;
             mailbox.tell(call.origin, kind, () -> runGuarded(call, method, end));
         }
     }

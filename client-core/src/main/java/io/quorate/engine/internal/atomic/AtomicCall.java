@@ -30,6 +30,11 @@ public final class AtomicCall extends Proposal implements Runnable {
             return false;
         }
 
+        /** Whether its end starts further keys of a batch. */
+        default boolean isOfBatch() {
+            return false;
+        }
+
         /** The origin of a lease's calls, or null. Their starts and handlers run within the {@link Mailbox}. */
         default @Nullable Object lease() {
             return null;

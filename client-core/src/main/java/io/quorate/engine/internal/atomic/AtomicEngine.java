@@ -93,7 +93,7 @@ public final class AtomicEngine {
             final Change change,
             final long timeoutNs,
             final AtomicCall.Handler handler) {
-        return begin(key, value, change, timeoutNs, handler, refusalOf(key, value));
+        return begin(key, value, change, timeoutNs, handler, refusalOf(key, value, handler));
     }
 
     /** Starts an operation on a key of the library's own, to which the user's policy does not apply. */
@@ -116,9 +116,9 @@ public final class AtomicEngine {
         final byte[] longest = detailed.encode(env.wallMs(), Long.MAX_VALUE);
         final boolean fits = longest.length <= LeaseValue.MAX_BYTES && invalid(longest) == null;
         final LeaseValue value = fits ? detailed : new LeaseValue(id, request.text(), false);
-        final QuorateException refusal = refusalOf(key, fits ? longest : value.encode(0, Long.MAX_VALUE));
+        final QuorateException refusal = refusalOf(key, fits ? longest : value.encode(0, Long.MAX_VALUE), null);
         if (refusal != null) {
-            accounting.refused(OperationKind.ATOMIC_GET.code(), refusal);
+            accounting.refused(OperationKind.ATOMIC_GET.code(), refusal, null);
             throw refusal;
         }
         return new LeaseWaiter(
@@ -137,7 +137,10 @@ public final class AtomicEngine {
         final long bytes = (long) key.length + (value == null ? 0 : value.length);
         final AtomicCall call = new AtomicCall(kind, key, bytes, change, env.nowNs(), timeoutNs, handler, drivers);
         QuorateException error = refusal;
-        if (error == null && handler.caller() == null && drivers.mailbox.isCongested()) {
+        if (error == null && !WaitingCaller.isBlocked(handler.caller()) && drivers.mailbox.isCongested()) {
+            if (WaitingCaller.tryDefer(handler.caller())) {
+                return call;
+            }
             error = AtomicErrors.congested();
         }
         final boolean isOpen = gate.isOpen();
@@ -151,9 +154,10 @@ public final class AtomicEngine {
         if (error != null) {
             final QuorateException refused = error;
             if (lease == null) {
-                accounting.refused(kind.code(), refused);
+                accounting.refused(kind.code(), refused, handler);
             } else {
-                drivers.mailbox.tell(lease, Mailbox.TaskKind.EVENT, () -> accounting.refused(kind.code(), refused));
+                drivers.mailbox.tell(
+                        lease, Mailbox.TaskKind.EVENT, () -> accounting.refused(kind.code(), refused, handler));
             }
             handler.onError(error);
             return call;
@@ -165,15 +169,17 @@ public final class AtomicEngine {
             function.belongTo(call);
         }
         if (lease == null) {
-            call.trace = listener.onStart(kind);
+            call.trace = listener.onStart(kind, handler);
         } else if (listener.hearsReplies()) {
-            drivers.mailbox.tell(call.origin, Mailbox.TaskKind.EVENT, () -> call.trace = listener.onStart(kind));
+            drivers.mailbox.tell(
+                    call.origin, Mailbox.TaskKind.EVENT, () -> call.trace = listener.onStart(kind, handler));
         }
         drivers.mailbox.postAsCaller(call.origin, call);
         return call;
     }
 
-    private @Nullable QuorateException refusalOf(final byte[] key, final byte @Nullable [] value) {
+    private @Nullable QuorateException refusalOf(
+            final byte[] key, final byte @Nullable [] value, final @Nullable Object caller) {
         final String problem = policy.validateKey(key, 0, key.length);
         if (problem != null) {
             return new ValidationException(problem, ErrorDetails.PERMANENT);
@@ -182,7 +188,7 @@ public final class AtomicEngine {
         if (error == null) {
             error = Admission.reserved(key, 0, key.length);
         }
-        return error != null || running.get() ? error : AtomicErrors.closed();
+        return error != null || running.get() || WaitingCaller.isDraining(caller) ? error : AtomicErrors.closed();
     }
 
     /** The error of a value that the client's policy refuses, or null. */

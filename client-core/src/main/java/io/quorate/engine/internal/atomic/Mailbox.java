@@ -46,6 +46,8 @@ final class Mailbox {
         EVENT,
         UPDATE_FUNCTION,
         LOSS_NOTICE,
+        /** It starts the next keys of a blocking batch, which calls the listener but no continuation. */
+        BATCH_STEP,
         /** It only wakes a blocked caller, and so needs no thread. */
         WAKE_UP
     }
@@ -277,6 +279,7 @@ final class Mailbox {
                     case EVENT -> isCongested() ? dropped -> {} : spare.callbacks();
                     case UPDATE_FUNCTION -> spare.functions();
                     case LOSS_NOTICE -> spare.losses();
+                    case BATCH_STEP -> spare.standIns();
                     case WAKE_UP -> Runnable::run;
                 };
         executor.execute(() -> run(task.code()));

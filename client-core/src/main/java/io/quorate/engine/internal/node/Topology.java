@@ -44,6 +44,16 @@ public final class Topology {
         return ring.replicaCount() - count < quorum;
     }
 
+    /** The same for one key. */
+    public boolean lacksQuorum(final byte[] key, final int quorum) {
+        final int ringSlot = ring.slotOf(ring.hash(key, 0, key.length));
+        int healthy = 0;
+        for (int i = 0; i < ring.replicaCount(); i++) {
+            healthy += nodes[ring.replica(ringSlot, i)].isUnhealthy() ? 0 : 1;
+        }
+        return healthy < quorum;
+    }
+
     /** Whether all replicas of a slot of the ring are healthy Quorate nodes, as a state machine assumes unless it is told. */
     public boolean areHealthy(final int ringSlot) {
         for (int i = ring.replicaCount(ringSlot) - 1; i >= 0; i--) {

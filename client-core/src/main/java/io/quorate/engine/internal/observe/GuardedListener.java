@@ -9,6 +9,7 @@ import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.ReplyListener;
 import io.quorate.metrics.TracingListener;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,18 +52,47 @@ public final class GuardedListener implements ReplyListener {
         return replies != null || tracing != null;
     }
 
-    /** Who follows the operation that starts, or null. */
-    public @Nullable GuardedTrace onStart(final OperationKind operation) {
+    /** Who follows the operation that starts, or null. A caller that is a {@link TraceSource} has its own context. */
+    public @Nullable GuardedTrace onStart(final OperationKind operation, final @Nullable Object caller) {
         final TracingListener follower = tracing;
         if (follower != null) {
             try {
-                final TracingListener.OperationTrace trace = follower.onStart(operation);
-                return trace == null ? null : new GuardedTrace(trace, fault -> note("trace", fault));
+                return caller instanceof TraceSource source
+                        ? source.beginTrace()
+                        : guarded(follower.onStart(operation));
             } catch (final Throwable fault) {
                 note("onStart", fault);
             }
         }
         return null;
+    }
+
+    /** On the thread of a batch's caller. */
+    public TraceSource onBatchStart(final OperationKind operation, final int keyCount) {
+        final TracingListener follower = tracing;
+        if (follower != null) {
+            try {
+                final Supplier<TracingListener.@Nullable OperationTrace> traces =
+                        follower.onBatchStart(operation, keyCount);
+                return () -> nextOf(traces);
+            } catch (final Throwable fault) {
+                note("onBatchStart", fault);
+            }
+        }
+        return TraceSource.NONE;
+    }
+
+    private @Nullable GuardedTrace nextOf(final Supplier<TracingListener.@Nullable OperationTrace> traces) {
+        try {
+            return guarded(traces.get());
+        } catch (final Throwable fault) {
+            note("onStart", fault);
+            return null;
+        }
+    }
+
+    private @Nullable GuardedTrace guarded(final TracingListener.@Nullable OperationTrace trace) {
+        return trace == null ? null : new GuardedTrace(trace, fault -> note("trace", fault));
     }
 
     @Override

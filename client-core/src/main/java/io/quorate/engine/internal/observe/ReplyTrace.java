@@ -32,9 +32,9 @@ public final class ReplyTrace {
     }
 
     /** Begins with an operation, or a read repair if the kind is null.  */
-    public void begin(final @Nullable OperationKind kind) {
+    public void begin(final @Nullable OperationKind kind, final @Nullable Object caller) {
         operation = kind;
-        follower = kind == null ? null : listener.onStart(kind);
+        follower = kind == null ? null : listener.onStart(kind, caller);
         chosenId = follower == null ? 0 : follower.requestId();
         last = null;
         decider = null;

@@ -12,7 +12,6 @@ import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
-import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.Agreement;
 import io.quorate.quorum.internal.Decision;
 import io.quorate.quorum.internal.OperationLimits;
@@ -142,20 +141,20 @@ public final class ChunkSlot extends SendingSlot {
         isDisowned = false;
         handOverAtNs = keys.calledNs();
         if (isTraced) {
-            beginTraces(chunk.kind());
+            beginTraces(chunk);
         }
         answer.open(chunk);
         return shards.start(this, keys.hash(0), keys.calledNs());
     }
 
-    private void beginTraces(final OperationKind kind) {
+    private void beginTraces(final Chunk chunk) {
         if (traces.length < weight) {
             traces = Stream.generate(() -> new ReplyTrace(listener))
                     .limit(weight)
                     .toArray(ReplyTrace[]::new);
         }
         for (int key = 0; key < weight; key++) {
-            traces[key].begin(kind);
+            traces[key].begin(chunk.kind(), chunk);
         }
     }
 

@@ -64,12 +64,14 @@ public final class ChunkStart {
     public boolean takes(final OperationKind kind) {
         final Topology current = topology.get();
         final boolean asksAllAtOnce = kind == OperationKind.GET ? reads.asksAll() : !replication.isLinearizable();
-        return asksAllAtOnce && running.get() && current != null && current.areAllQuorateNodes();
+        return asksAllAtOnce && current != null && current.areAllQuorateNodes();
     }
 
     /** See {@link Engine#beginChunk}. */
     public long begin(final Chunk chunk, final long timeoutNs) {
-        final ChunkSlot slot = takes(chunk.kind()) && gate.hasCapacity(chunk.offeredCount(), chunk.offeredBytes())
+        final ChunkSlot slot = takes(chunk.kind())
+                        && (running.get() || chunk.mayStartWhileClosing())
+                        && gate.hasCapacity(chunk.offeredCount(), chunk.offeredBytes())
                 ? slots.acquire()
                 : null;
         if (slot == null) {

@@ -76,7 +76,7 @@ public final class OperationAccounting {
                 count);
     }
 
-    public void refused(final byte operation, final QuorateException error) {
+    public void refused(final byte operation, final QuorateException error, final @Nullable Object caller) {
         metrics.increment(failureCounter(error));
         if (error instanceof OverloadedException) {
             metrics.increment(Counter.OVERLOADED);
@@ -84,7 +84,7 @@ public final class OperationAccounting {
         }
         if (!listener.isSilent()) {
             final OperationKind kind = OperationKind.of(operation);
-            final GuardedTrace follower = listener.onStart(kind);
+            final GuardedTrace follower = listener.onStart(kind, caller);
             if (follower != null) {
                 follower.onEnd(error);
             }

@@ -229,7 +229,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     void describe(final byte newOperation, final long newAccountedBytes) {
         describeUntraced(newOperation, newAccountedBytes);
         if (trace != null) {
-            trace.begin(newOperation > OperationCodes.DELETE ? null : OperationKind.of(newOperation));
+            trace.begin(newOperation > OperationCodes.DELETE ? null : OperationKind.of(newOperation), attachment);
             request.requestId(trace.requestIdOr(request.requestId()));
         }
     }
@@ -920,7 +920,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
                 } finally {
                     if (call instanceof WaitingCaller caller && caller.isOnlyWoken()) {
                         answer.run();
-                    } else if (call instanceof WaitingCaller || OperationCodes.isPhase(kind)) {
+                    } else if (WaitingCaller.isBlocked(call) || OperationCodes.isPhase(kind)) {
                         // Blocking batches and atomic keys must not wait behind continuations.
                         standIn.execute(answer);
                     } else {

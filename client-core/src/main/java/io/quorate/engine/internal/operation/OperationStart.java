@@ -123,7 +123,7 @@ public final class OperationStart {
         if (error == null && !gate.isOpen()) {
             return deferOrRefuse(false, operation, null, handler, attachment);
         }
-        error = error == null ? notReady() : error;
+        error = error == null ? notReady(attachment) : error;
         if (error != null) {
             return refuse(operation, error, null, handler, attachment);
         }
@@ -186,7 +186,7 @@ public final class OperationStart {
         if (error == null && !gate.isOpen()) {
             return deferOrRefuse(false, operation, resumed, handler, attachment);
         }
-        error = error == null ? notReady() : error;
+        error = error == null ? notReady(attachment) : error;
         if (error != null) {
             return refuse(operation, error, resumed, handler, attachment);
         }
@@ -268,8 +268,8 @@ public final class OperationStart {
 
     // ---- the steps that gets and writes share
 
-    private @Nullable QuorateException notReady() {
-        if (!running.get()) {
+    private @Nullable QuorateException notReady(final Object attachment) {
+        if (!running.get() && !WaitingCaller.isDraining(attachment)) {
             return new ClientClosedException("the client is closed", ErrorDetails.PERMANENT);
         }
         return topology.get() == null
@@ -375,7 +375,7 @@ public final class OperationStart {
             final DecisionHandler handler,
             final Object attachment) {
         final QuorateException error = resumed == null ? cause : Failures.stillOpen(cause, resumed);
-        accounting.refused(operation, error);
+        accounting.refused(operation, error, attachment);
         final RefusedView view = new RefusedView(error);
         shards.run(() -> {
             try {

@@ -100,7 +100,7 @@ public final class AdmissionGate {
 
     /** Admits an operation. One whose caller can wait does not pass those who are waiting. */
     public boolean enter(final long bytes, final @Nullable Object attachment) {
-        if (!(attachment instanceof WaitingCaller caller)) {
+        if (!(attachment instanceof WaitingCaller caller && caller.hasBlockedCaller())) {
             return enter(bytes);
         }
         if (caller.admissionState() == AdmissionState.HOLDS_CAPACITY) {
@@ -172,7 +172,9 @@ public final class AdmissionGate {
 
     /** The error of an operation that could not enter, or found the gate closed. */
     public QuorateException refusal(final @Nullable Object attachment, final boolean wasOpen) {
-        final AdmissionState wait = attachment instanceof WaitingCaller caller ? caller.admissionState() : null;
+        final AdmissionState wait = attachment instanceof WaitingCaller caller && caller.hasBlockedCaller()
+                ? caller.admissionState()
+                : null;
         if (wait != null && Thread.currentThread().isInterrupted()) {
             return new OperationCancelledException(
                     "the operation was not started: thread "
@@ -304,6 +306,14 @@ public final class AdmissionGate {
 
     private boolean isBeyondLimits(final long entered) {
         return (entered & OPERATION_MASK) > maxOperations || entered >> OPERATION_BITS > maxBytes;
+    }
+
+    public int maxOperations() {
+        return maxOperations;
+    }
+
+    public long maxBytes() {
+        return maxBytes;
     }
 
     public int operations() {

@@ -34,6 +34,24 @@ public class WaitingCaller {
         admissionState = next;
     }
 
+    /** Whether a thread waits for it. The key of a batch with a future has none, and is admitted like any future. */
+    public boolean hasBlockedCaller() {
+        return true;
+    }
+
+    public static boolean isBlocked(final @Nullable Object attachment) {
+        return attachment instanceof WaitingCaller caller && caller.hasBlockedCaller();
+    }
+
+    /** Whether it belongs to a call that a closing client still waits for. */
+    public boolean mayStartWhileClosing() {
+        return false;
+    }
+
+    public static boolean isDraining(final @Nullable Object attachment) {
+        return attachment instanceof WaitingCaller caller && caller.mayStartWhileClosing();
+    }
+
     /** Whether its handler only wakes a thread, so that even the watchdog may call it. */
     public boolean isOnlyWoken() {
         return false;

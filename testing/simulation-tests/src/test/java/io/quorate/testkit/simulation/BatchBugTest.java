@@ -36,7 +36,7 @@ final class BatchBugTest {
                 simulation(22), in("Agreement", "(hasValue(key) || result(key) != ReplicaReply.VALUE)", "true")),
         VOTES_OF_THE_LAST_CHUNK(simulation(1), in("Agreement", "Arrays.fill(ints, 0, keyCount * INTS, 0);", "")),
         VALUE_OF_ANOTHER_KEY(simulation(1), in("Agreement", "VALUE_OFFSET] = offset;", "VALUE_OFFSET] = 0;")),
-        RESULT_FOR_ANOTHER_KEY(simulation(0), in("Batch", "new Item(first + position)", "new Item(position)")),
+        RESULT_FOR_ANOTHER_KEY(simulation(0), in("PlainBatch", "new Item(first + position)", "new Item(position)")),
         FOREIGN_STORE_VOTES(asSingles(4), in("ChunkSlot", "(isStoreChecked || node.isItsStore(high, low))", "true")),
         ONE_STORE_VOTES_TWICE(
                 script("shouldGiveOneVoteWhenTwoMembersHaveOneStore"), in("ChunkSends", "!isKnown(high, low)", "true")),

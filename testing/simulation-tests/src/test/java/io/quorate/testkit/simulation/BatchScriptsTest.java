@@ -153,13 +153,16 @@ final class BatchScriptsTest {
     }
 
     @Test
-    void shouldRefuseOnlyTheKeysBeyondTheLimitWhenTheClientIsFull() {
+    void shouldRefuseANewBatchButFinishAnAdmittedOneWhenTheClientIsFull() {
         try (ScriptedClient scripted = new ScriptedClient(3, replica -> 0, builder -> builder.maxInFlight(15))) {
             final CompletableFuture<?> both = CompletableFuture.allOf(putAll(scripted, 10), putAll(scripted, 10));
+            assertTrue(putAll(scripted, 3).isDone());
             acknowledge(scripted, 15);
+            assertFalse(both.isDone());
+            acknowledge(scripted, 5);
 
             assertTrue(both.isDone());
-            assertEquals(5, scripted.client.metrics().value(Counter.FAILED_OVERLOADED));
+            assertEquals(3, scripted.client.metrics().value(Counter.FAILED_OVERLOADED));
         }
     }
 

@@ -2,6 +2,8 @@ package io.quorate.testkit.simulation;
 
 import io.quorate.call.internal.Batch;
 import io.quorate.call.internal.BatchEntries;
+import io.quorate.call.internal.BatchTimeout;
+import io.quorate.call.internal.PlainBatch;
 import io.quorate.call.internal.ViewCopy;
 import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
@@ -170,8 +172,13 @@ final class SimulatedClient {
         // With fewer places than keys, one chunk's end starts the next.
         final int concurrency = random.below(2) == 0 ? size : 4;
         final boolean wantPrevious = kind != Operation.Kind.GET && random.below(2) == 0;
-        final Batch<?> batch = new Batch<>(
-                        client.calls(concurrency), kindOf(kind), new Entries(keys), wantPrevious, timeoutNs, null)
+        final Batch<?, ?> batch = new PlainBatch<>(
+                        client.calls(concurrency),
+                        kindOf(kind),
+                        new Entries(keys, wantPrevious),
+                        view -> view,
+                        new BatchTimeout(timeoutNs, BatchTimeout.Scope.WHOLE_CALL),
+                        null)
                 .start();
         if (random.chance(CANCEL_PROBABILITY)) {
             process.after(random.exponential(MEAN_CANCEL_NS), () -> {
@@ -311,12 +318,19 @@ final class SimulatedClient {
     }
 
     /** The keys of a batch. */
-    private final class Entries implements BatchEntries<List<Pending>> {
+    private final class Entries implements BatchEntries<OperationView, List<Pending>> {
 
         private final List<Pending> keys;
+        private final boolean wantsPrevious;
 
-        Entries(final List<Pending> keys) {
+        Entries(final List<Pending> keys, final boolean wantsPrevious) {
             this.keys = keys;
+            this.wantsPrevious = wantsPrevious;
+        }
+
+        @Override
+        public boolean wantsPrevious() {
+            return wantsPrevious;
         }
 
         @Override

@@ -1,0 +1,85 @@
+package io.quorate;
+
+import static io.quorate.ApiFutures.checked;
+import static io.quorate.ApiFutures.converted;
+import static io.quorate.ApiFutures.started;
+import static io.quorate.ApiFutures.withoutResult;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** {@link AtomicKeyMap} with futures. */
+record AsyncAtomicKeyMap<V>(AtomicCalls calls, MapFormat<V> format) implements AsyncAtomicMap<V> {
+
+    @Override
+    public CompletableFuture<Optional<V>> get(final String key) {
+        return converted(() -> calls.get(format.key(key)), found -> format.decode(key, found));
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> put(final String key, final V value) {
+        return withoutResult(() -> keys().put(format.key(key), format.encode(value)));
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> set(final String key, final V value) {
+        return withoutResult(() -> keys().set(format.key(key), format.encode(value)));
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> delete(final String key) {
+        return withoutResult(() -> keys().delete(format.key(key)));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> putIfAbsent(final String key, final V value) {
+        return converted(() -> keys().putIfAbsent(format.key(key), format.encode(value)), AtomicResult::applied);
+    }
+
+    @Override
+    public CompletableFuture<Optional<V>> update(final String key, final UnaryOperator<@Nullable V> function) {
+        return converted(
+                () -> calls.updateVersioned(format.key(key), format.onBytes(key, function)),
+                result -> format.decodeUpdate(key, result));
+    }
+
+    @Override
+    public CompletableFuture<Map<String, V>> getAll(final Collection<String> names) {
+        return started(() -> {
+            final MapBatch<V> batch = new MapBatch<>(format, names);
+            return converted(() -> calls.batches().getAllForMap(batch.entries()), batch::atomicValues);
+        });
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> putAll(final Map<String, V> entries) {
+        return started(() -> {
+            final MapBatch<V> batch = new MapBatch<>(format, entries);
+            return checked(() -> calls.batches().putAll(batch.entries()), batch::checkWrites);
+        });
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> setAll(final Map<String, V> entries) {
+        return started(() -> {
+            final MapBatch<V> batch = new MapBatch<>(format, entries);
+            return checked(() -> calls.batches().setAll(batch.entries()), batch::checkWrites);
+        });
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> deleteAll(final Collection<String> names) {
+        return started(() -> {
+            final MapBatch<V> batch = new MapBatch<>(format, names);
+            return checked(() -> calls.batches().deleteAll(batch.entries()), batch::checkWrites);
+        });
+    }
+
+    private AsyncAtomicKeys keys() {
+        return new AsyncAtomicKeys(calls);
+    }
+}

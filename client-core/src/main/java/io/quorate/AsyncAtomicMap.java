@@ -1,0 +1,54 @@
+package io.quorate;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@link AtomicMap} with futures. Get one from {@link AsyncAtomicKeys#map}.
+ *
+ * <p><b>Threads.</b> Thread-safe; never blocks. Values are decoded where futures complete, so the codec must not block. Futures fail with what
+ * the blocking calls throw. A write whose future is cancelled may have been applied.
+ *
+ * @param <V> the type of its values
+ * @since 0.7.0
+ */
+public interface AsyncAtomicMap<V> extends AsyncQuorateMap<V> {
+
+    /**
+     * Like {@link AtomicMap#putIfAbsent}.
+     *
+     * @param key the key within the map
+     * @param value the new value
+     * @return whether it has written the value
+     */
+    CompletableFuture<Boolean> putIfAbsent(String key, V value);
+
+    /**
+     * Like {@link AtomicMap#update}.
+     *
+     * @param key the key within the map
+     * @param function gets and returns null for no value
+     * @return the new value, if there is one
+     */
+    CompletableFuture<Optional<V>> update(String key, UnaryOperator<@Nullable V> function);
+
+    /**
+     * Like {@link AtomicMap#set}.
+     *
+     * @param key the key within the map
+     * @param value the new value
+     * @return a future of its end
+     */
+    CompletableFuture<@Nullable Void> set(String key, V value);
+
+    /**
+     * Like {@link AtomicMap#setAll}.
+     *
+     * @param entries keys and their values
+     * @return a future of its end
+     */
+    CompletableFuture<@Nullable Void> setAll(Map<String, V> entries);
+}

@@ -1,0 +1,102 @@
+package io.quorate.call.internal;
+
+/**
+ * Limits the keys that a batch has in flight, and leaves most of the client's capacity to other calls. Keys have numbers, in the order of
+ * their starts.
+ *
+ * <p>Keys whose replicas hang would soon fill all places. So they are <i>set aside</i>: they run on, but take no place.
+ *
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None.
+ */
+final class BatchWindow {
+
+    private static final int BYTES_SHARE = 4;
+    private static final int KEYS_SHARE = 2;
+
+    /** What the client knows of why keys hang. */
+    enum Outlook {
+        /** Hung keys still fill the client's send window, so only one set of places may be added. */
+        UNKNOWN,
+
+        NODES_ARE_OUT,
+
+        /** Nodes are out, and the batch postpones their keys. */
+        NEXT_KEYS_ARE_HEALTHY
+    }
+
+    private final int places;
+    private final int maxKeys;
+    private final long maxBytes;
+
+    private int keys;
+    private long bytes;
+    private int occupied;
+    private int nextNumber;
+
+    /** Keys with lower numbers are set aside. */
+    private int firstPlaced;
+
+    private int lastSucceeded = -1;
+    private boolean hasMoved;
+
+    BatchWindow(final int places, final int maxInFlight, final long maxInFlightBytes) {
+        this.places = places;
+        this.maxKeys = Math.max(places, maxInFlight / KEYS_SHARE);
+        this.maxBytes = maxInFlightBytes / BYTES_SHARE;
+    }
+
+    synchronized int freePlaces() {
+        return keys > 0 && bytes >= maxBytes ? 0 : Math.min(places - occupied, maxKeys - keys);
+    }
+
+    synchronized boolean isEmpty() {
+        return keys == 0;
+    }
+
+    /** Returns the number of the first key. */
+    synchronized int enter(final int count, final long addedBytes) {
+        keys += count;
+        occupied += count;
+        bytes += addedBytes;
+        nextNumber += count;
+        return nextNumber - count;
+    }
+
+    /** Undoes the latest {@link #enter}, of one key. */
+    synchronized void withdraw(final long addedBytes) {
+        keys--;
+        occupied--;
+        bytes -= addedBytes;
+        nextNumber--;
+    }
+
+    /** For keys that have entered together. None has a number above {@code lastNumber}. */
+    synchronized void leave(final int lastNumber, final int count, final long freedBytes, final boolean hasSucceeded) {
+        keys -= count;
+        bytes -= freedBytes;
+        if (lastNumber >= firstPlaced) {
+            occupied -= count;
+            hasMoved = true;
+        }
+        lastSucceeded = hasSucceeded ? Math.max(lastSucceeded, lastNumber) : lastSucceeded;
+    }
+
+    /**
+     * Frees all places if no key has ended since the last call, although a later key has overtaken one. A cluster that is only slow answers
+     * in order, and gets no further load.
+     */
+    synchronized void setAsideIfHung(final Outlook outlook) {
+        final boolean isOvertaken = occupied > nextNumber - 1 - lastSucceeded;
+        final boolean helps =
+                switch (outlook) {
+                    case UNKNOWN -> isOvertaken && keys <= places;
+                    case NODES_ARE_OUT -> isOvertaken;
+                    case NEXT_KEYS_ARE_HEALTHY -> true;
+                };
+        if (!hasMoved && helps) {
+            firstPlaced = nextNumber;
+            occupied = 0;
+        }
+        hasMoved = false;
+    }
+}
