@@ -33,6 +33,7 @@ import java.util.concurrent.locks.LockSupport;
 final class StressCluster {
 
     static final int REPLICAS = 3;
+    static final int MAX_SENDS = 2 * REPLICAS;
     /** Whether this thread has left work for the timer. */
     private static final ThreadLocal<Boolean> IS_TIMER_DUE = ThreadLocal.withInitial(() -> false);
 
@@ -43,18 +44,18 @@ final class StressCluster {
     private static final int MANY = 400_000;
     private static final int MAX_POLLS = 200_000;
     private static final long POLL_NS = 50_000;
-    private static final long TIMEOUT_NS = 1_000_000_000_000L;
+    static final long TIMEOUT_NS = 1_000_000_000_000L;
 
     /** What an operation of this thread has sent, in the order of its sends. */
-    private static final ThreadLocal<Sends> SENDS = ThreadLocal.withInitial(Sends::new);
+    static final ThreadLocal<Sends> SENDS = ThreadLocal.withInitial(Sends::new);
 
     private StressCluster() {}
 
     /** The sends of one operation: ids, and who hears the answers. */
-    private static final class Sends {
-        private final long[] ids = new long[REPLICAS];
-        private final ReplicaListener[] listeners = new ReplicaListener[REPLICAS];
-        private int count;
+    static final class Sends {
+        final long[] ids = new long[MAX_SENDS];
+        final ReplicaListener[] listeners = new ReplicaListener[MAX_SENDS];
+        int count;
     }
 
     /** A get that has been sent to all replicas, and what its caller was told. */
@@ -134,7 +135,7 @@ final class StressCluster {
         return get;
     }
 
-    private static void playTimer() {
+    static void playTimer() {
         while (IS_TIMER_DUE.get()) {
             IS_TIMER_DUE.set(false);
             ENGINE.shards().onTimer(0);
@@ -210,7 +211,7 @@ final class StressCluster {
                 listener.onReply(correlationId, TestReply.of(ReplicaReply.VALUE, Version.NONE, ring));
             } else {
                 final Sends sends = SENDS.get();
-                if (sends.count < REPLICAS) {
+                if (sends.count < MAX_SENDS) {
                     sends.ids[sends.count] = correlationId;
                     sends.listeners[sends.count] = listener;
                 }
