@@ -72,6 +72,18 @@ public interface ReplicaConnection {
     }
 
     /**
+     * Whether any accept whose operation is still running may have reached the node twice, as by a proxy's retry.
+     * The engine asks after a reply. If not, it can prove
+     * that a change of an atomic key was never stored, and repeat it instead of leaving it in doubt.
+     *
+     * @return false only if that is certain
+     * @since 0.7.0
+     */
+    default boolean mayHaveDuplicated() {
+        return true;
+    }
+
+    /**
      * Whether any bytes have arrived lately. Such a node is busy, not silent.
      *
      * @param periodNs how far to look back, in nanoseconds

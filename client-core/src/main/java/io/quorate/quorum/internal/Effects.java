@@ -63,6 +63,11 @@ public interface Effects {
         return true;
     }
 
+    /** Whether a send to a replica may have reached it twice. */
+    default boolean mayHaveDuplicated(final int replica) {
+        return true;
+    }
+
     /**
      * {@return false if a replica whose answer is an attempt timeout late is known to be only busy}
      *

@@ -1,5 +1,7 @@
 package io.quorate.quorum.internal;
 
+import io.quorate.quorum.internal.atomic.AcceptFate;
+import io.quorate.quorum.internal.atomic.Ballots;
 import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.transport.PrepareCondition;
@@ -8,6 +10,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import io.quorate.version.Versions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The promises and states that the replicas of an atomic key have reported in one phase.
@@ -35,6 +38,15 @@ final class Pairs {
     private int readMask;
 
     private long purgedUpTo;
+
+    /** For an accept: the replicas that have yet to prove that they never stored it. */
+    private int unprovenMask;
+
+    private boolean mayBeStored;
+    private @Nullable AcceptFate fate;
+
+    /** Whether it is a set that waits for all replicas if it replaces another client's base. */
+    boolean mindsKeptBase;
 
     /** Whether the highest state is from a replica that has granted the request. */
     boolean isHighestGranted;
@@ -90,6 +102,47 @@ final class Pairs {
         isGranted = false;
         isFoundChosen = false;
         hasFallback = false;
+        mindsKeptBase = false;
+        mayBeStored = kind != ReplicaRequest.ACCEPT;
+        fate = null;
+    }
+
+    void awaitProofOf(final int replicaCount) {
+        unprovenMask = (1 << replicaCount) - 1;
+    }
+
+    /** Whether a reply is from a replica that has kept a higher state, while that can still settle the {@link AcceptFate}. */
+    boolean isProof(final ReplicaReply reply) {
+        return !mayBeStored
+                && reply.previous() > ReplicaReply.ABSENT
+                && Versions.compare(reply.previousTimestamp(), reply.previousWriterId(), timestamp, writerId) > 0;
+    }
+
+    void onNeverStored(final int replica) {
+        unprovenMask &= ~(1 << replica);
+        tellFate();
+    }
+
+    void onMaybeStored() {
+        mayBeStored = true;
+        tellFate();
+    }
+
+    private void tellFate() {
+        if (fate != null && (mayBeStored || unprovenMask == 0)) {
+            fate.update(mayBeStored ? AcceptFate.Standing.MAYBE_STORED : AcceptFate.Standing.NEVER_STORED);
+        }
+    }
+
+    /** A node tells a short set of a lower promise only if the set has replaced the state of that round. */
+    boolean showsKeptBase() {
+        for (int rest = grantedMask; rest != 0; rest &= rest - 1) {
+            final int replica = Integer.numberOfTrailingZeros(rest);
+            if (Ballots.mayBeInUse(promises.timestamps[replica], promises.writerIds[replica], timestamp, writerId)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean mayWrite() {
@@ -110,6 +163,7 @@ final class Pairs {
         readMask = 0;
         isHighestGranted = false;
         isWaiting = false;
+        isGranted = false;
     }
 
     void add(final int replica, final ReplicaReply reply) {
@@ -195,6 +249,10 @@ final class Pairs {
         final int promiser = promises.highest(answeredMask);
         final Version promise =
                 isGranted ? Version.NONE : new Version(promises.timestamps[promiser], promises.writerIds[promiser]);
+        if (!isGranted && !mayBeStored) {
+            fate = new AcceptFate();
+            tellFate();
+        }
         return new PhaseResult.Answered(
                 isConditional && isGranted ? ReplicaRequest.PREPARE : kind,
                 isGranted || isFoundChosen,
@@ -205,7 +263,8 @@ final class Pairs {
                         && states.compare(states.highest(answeredMask), promise.timestamp(), promise.writerId()) < 0,
                 isGranted ? 0 : highestTimestamp(answeredMask & ~ahead()),
                 purgedUpTo,
-                hasFallback ? new Clocks(NO_CLOCKS, askedNs, nowNs) : clocks(nowNs));
+                hasFallback ? new Clocks(NO_CLOCKS, askedNs, nowNs) : clocks(nowNs),
+                fate);
     }
 
     private Clocks clocks(final long nowNs) {

@@ -5,6 +5,7 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One phase of an atomic key's protocol: a prepare, an accept or a read. It asks all replicas, and needs a majority
@@ -23,6 +24,8 @@ public final class PhaseMachine implements QuorumMachine {
 
     /** The only instance; it has no state. */
     public static final PhaseMachine INSTANCE = new PhaseMachine();
+
+    private static final long LONGEST_WAIT_FOR_ALL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private PhaseMachine() {}
 
@@ -57,6 +60,14 @@ public final class PhaseMachine implements QuorumMachine {
     }
 
     /**
+     * Makes a set wait briefly for all healthy replicas, if another client may have kept the state before it as a base. That client's next step
+     * then finds the set everywhere, and so is not in doubt: see {@link io.quorate.quorum.internal.atomic.AcceptFate}.
+     */
+    public static void mindKeptBase(final OperationState op) {
+        pairsOf(op).mindsKeptBase = true;
+    }
+
+    /**
      * Copies what a phase has found.
      *
      * @param op a phase that was decided as {@link Decision#OK}
@@ -69,11 +80,17 @@ public final class PhaseMachine implements QuorumMachine {
     @Override
     public void begin(final OperationState op, final Effects out) {
         out.wakeAt(op.sender.deadlineNs);
-        onRing(op, out);
+        pairsOf(op).awaitProofOf(op.n);
+        askAll(op, out);
     }
 
     @Override
     public void onRing(final OperationState op, final Effects out) {
+        pairsOf(op).onMaybeStored();
+        askAll(op, out);
+    }
+
+    private static void askAll(final OperationState op, final Effects out) {
         op.required = op.confirmCount;
         pairsOf(op).clear();
         op.askAll(roundOf(op), pairsOf(op).kind(), out);
@@ -90,6 +107,11 @@ public final class PhaseMachine implements QuorumMachine {
         if (attempts.isStore(replica, attempt)) {
             op.sender.noteApplied();
         }
+        if (pairsOf(op).isProof(reply) && roundOf(op).sends(replica) == 1 && !out.mayHaveDuplicated(replica)) {
+            pairsOf(op).onNeverStored(replica);
+        } else {
+            pairsOf(op).onMaybeStored();
+        }
         if (!attempts.isFormer(replica, attempt) && !roundOf(op).is(replica, Round.ANSWERED)) {
             if (op.decision == Decision.NONE) {
                 count(op, replica, reply);
@@ -103,12 +125,17 @@ public final class PhaseMachine implements QuorumMachine {
     @Override
     public void onFailure(
             final OperationState op, final int replica, final int attempt, final int fate, final Effects out) {
+        pairsOf(op).onMaybeStored();
         op.failed(replica, attempt, fate);
         proceed(op, out);
     }
 
     @Override
     public void onTick(final OperationState op, final Effects out) {
+        if (op.decision == Decision.NONE && pairsOf(op).isGranted) {
+            // It has won, so a late timer must not fail it.
+            awaitMajority(op, out);
+        }
         op.checkDeadline(Decision.DEADLINE, out);
         proceed(op, out);
     }
@@ -146,6 +173,9 @@ public final class PhaseMachine implements QuorumMachine {
         final int confirmations = pairs.confirmations(op.found.candidate);
         pairs.isGranted = quorums.areMet(grants, op.required);
         pairs.isFoundChosen = quorums.areMet(confirmations, op.required);
+        if (pairs.isGranted && pairs.mindsKeptBase && awaitsAll(op, out)) {
+            return;
+        }
         if (pairs.isGranted || pairs.isFoundChosen) {
             op.decide(Decision.OK, out);
             return;
@@ -184,16 +214,30 @@ public final class PhaseMachine implements QuorumMachine {
      * only as long again as the phase has taken, and at least a median reply time.
      */
     private static boolean isWorthWaiting(final OperationState op, final Effects out) {
+        return waits(op, Math.max(op.medianReplyNs, op.nowNs() - pairsOf(op).askedNs()), out);
+    }
+
+    /** A phase waits once, for as long as it has first asked. */
+    private static boolean waits(final OperationState op, final long forNs, final Effects out) {
         final Pairs pairs = pairsOf(op);
         if (!pairs.isWaiting) {
             pairs.isWaiting = true;
-            pairs.waitUntilNs = op.nowNs() + Math.max(op.medianReplyNs, op.nowNs() - pairs.askedNs());
+            pairs.waitUntilNs = op.nowNs() + forNs;
         }
         if (op.nowNs() - pairs.waitUntilNs >= 0) {
             return false;
         }
         out.wakeAt(pairs.waitUntilNs);
         return true;
+    }
+
+    private static boolean awaitsAll(final OperationState op, final Effects out) {
+        final Pairs pairs = pairsOf(op);
+        if (op.sender.healthyAmong(roundOf(op).firstAttemptMask()) == 0 || !pairs.showsKeptBase()) {
+            return false;
+        }
+        return waits(op, Math.min(LONGEST_WAIT_FOR_ALL_NS, (op.sender.deadlineNs - op.nowNs()) / 2), out)
+                && !op.sender.isOverdue();
     }
 
     private static Round roundOf(final OperationState op) {

@@ -100,6 +100,10 @@ final class Sender {
         unhealthyMask = isUnhealthy ? unhealthyMask | bit : unhealthyMask & ~bit;
     }
 
+    int healthyAmong(final int replicas) {
+        return replicas & ~unhealthyMask;
+    }
+
     void noteNoVote(final int replica) {
         noVoteMask |= 1 << replica;
     }

@@ -52,6 +52,9 @@ final class AtomicExchange implements ReplySink {
     private int purgeCount;
     private boolean isOldWrite;
 
+    /** Of the state that an accept has replaced, or 0. */
+    private long replacedTimestamp;
+
     /** Null unless its write is in flight. */
     private InFlight.@Nullable Group writing;
 
@@ -265,6 +268,9 @@ final class AtomicExchange implements ReplySink {
 
     private void takeState(final NodeReply reply) {
         if (kind == ReplicaRequest.ACCEPT) {
+            replacedTimestamp = reply.result() == ReplicaReply.STORED && reply.previous() > ReplicaReply.ABSENT
+                    ? reply.previousTimestamp()
+                    : 0;
             // Only its version matters, so a value need not be told from a tombstone.
             answer.setPrevious(ReplicaReply.TOMBSTONE, reply.timestamp(), reply.writerId());
         } else if (reply.result() == ReplicaReply.ABSENT) {
@@ -295,9 +301,16 @@ final class AtomicExchange implements ReplySink {
         } else {
             if (kind != ReplicaRequest.READ_PAIR && !isOrderedSet(written)) {
                 mindUnpromisedState();
+            } else if (isShortSet && !endsRound() && Long.compareUnsigned(answer.timestamp(), timestamp) < 0) {
+                answer.setHeld(ReplicaReply.STORED, timestamp, PrepareCondition.removeFrom(writerId));
             }
             answer.complete();
         }
+    }
+
+    /** Only a set that has replaced a round's state learns that lower promise, since the round's client may go on without a prepare. */
+    private boolean endsRound() {
+        return isShortSet && replacedTimestamp != 0 && replacedTimestamp == answer.timestamp();
     }
 
     /** It is above all that had finished before its call, so only a stored promise stands against it; see {@code ShortSet}. */
@@ -313,7 +326,8 @@ final class AtomicExchange implements ReplySink {
                 || Versions.compare(stateTimestamp, stateBallot, answer.timestamp(), answer.writerId()) <= 0) {
             return;
         }
-        if (kind == ReplicaRequest.ACCEPT) {
+
+        if (kind == ReplicaRequest.ACCEPT && !endsRound()) {
             answer.setHeld(ReplicaReply.STORED, stateTimestamp, stateBallot);
         }
         if (isShortSet || Versions.compare(stateTimestamp, stateBallot, timestamp, writerId) <= 0) {

@@ -115,6 +115,12 @@ final class InProcessConnection implements ReplicaConnection {
     }
 
     @Override
+    public boolean mayHaveDuplicated() {
+        final NodePort port = transport.cluster().port(node.address());
+        return port == null || port.hasDuplicated();
+    }
+
+    @Override
     public void close() {
         final CallStack stack = transport.stack();
         // Otherwise the transport is closing, and closes this connection too.

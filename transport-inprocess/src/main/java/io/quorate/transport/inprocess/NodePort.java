@@ -30,6 +30,8 @@ final class NodePort {
     /** Whether requests may go straight to the node: there are no faults, and no waiting message that they would overtake. */
     private volatile boolean plain;
 
+    private volatile boolean hasDuplicated;
+
     /** Delivers the messages that were held while the node was paused. */
     private final TimedTask draining = new TimedTask() {
         @Override
@@ -42,6 +44,10 @@ final class NodePort {
         this.address = address;
         this.scheduler = scheduler;
         this.faults = new Faults(seed, number, this::onChange);
+    }
+
+    boolean hasDuplicated() {
+        return hasDuplicated;
     }
 
     Faults faults() {
@@ -166,6 +172,7 @@ final class NodePort {
             duplicate = delivery.target().pool.take(delivery.request());
         }
         if (duplicate != null) {
+            hasDuplicated = true;
             delivery.noteDuplicate();
             duplicate.begin(null, message);
             scheduler.schedule(duplicate, nowNs + dice.delayNs(plan, message, FaultDice.DELAY_OF_DUPLICATE));

@@ -188,7 +188,9 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
 
     /** Even if the repeat has stored nothing, the first start may have. */
     private static PhaseResult ofRepeat(final PhaseResult result) {
-        return result instanceof PhaseResult.Failed failed ? new PhaseResult.Failed(failed.error(), true) : result;
+        return result instanceof PhaseResult.Failed failed
+                ? new PhaseResult.Failed(failed.error(), true)
+                : ((PhaseResult.Answered) result).withoutFate();
     }
 
     private void onResult(final PhaseResult result) {

@@ -483,6 +483,11 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     }
 
     @Override
+    public boolean mayHaveDuplicated(final int replica) {
+        return node(replica).connection().mayHaveDuplicated();
+    }
+
+    @Override
     public boolean isSilent(final int replica) {
         // After a move to a ring with fewer replicas, only former sends are left at this index.
         return replica >= replicas.count() || node(replica).isSilent(state.nowNs());

@@ -13,7 +13,19 @@ public final class Ballots {
 
     private static final long STEP_MASK = 0xFFFF;
 
+    /** A ballot is used for at most this long, which keeps versions close to the wall clock. */
+    static final long LIFE_NS = TimeUnit.SECONDS.toNanos(10);
+
     private Ballots() {}
+
+    /** Whether another client may still take steps under its ballot, at the time of this client's. It allows as much again for skew. */
+    public static boolean mayBeInUse(
+            final long timestamp, final long writerId, final long ownTimestamp, final long ownWriterId) {
+        final long ageMs = HybridLogicalClock.wallMsOf(ownTimestamp) - HybridLogicalClock.wallMsOf(timestamp);
+        return timestamp != 0
+                && ((writerId ^ ownWriterId) & ~STEP_MASK) != 0
+                && ageMs < 2 * TimeUnit.NANOSECONDS.toMillis(LIFE_NS);
+    }
 
     public static Version of(final long timestamp, final long writer) {
         return new Version(timestamp, writer & ~STEP_MASK);

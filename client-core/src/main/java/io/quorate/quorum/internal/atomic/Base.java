@@ -2,7 +2,6 @@ package io.quorate.quorum.internal.atomic;
 
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param preparedNs when the ballot was won
  */
 record Base(Version step, Envelope state, Version version, Clocks clocks, long ownMs, long preparedNs) {
-
-    /** A ballot is used for at most this long, which keeps versions close to the wall clock. */
-    private static final long BALLOT_LIFE_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** Builds on what a prepare has found. Returns null if that cannot be read. */
     static @Nullable Base of(final Version ballot, final PhaseResult.Answered found, final KeyEffects out) {
@@ -50,7 +46,7 @@ record Base(Version step, Envelope state, Version version, Clocks clocks, long o
 
     boolean isUsable(final int steps, final KeyEffects out) {
 
-        return out.nowNs() - preparedNs < BALLOT_LIFE_NS
+        return out.nowNs() - preparedNs < Ballots.LIFE_NS
                 && Ballots.stepsLeft(step) >= steps
                 && Clocks.haveKeptPace(out.wallMs() - ownMs, ageNs(out));
     }

@@ -41,7 +41,10 @@ final class OpenRound {
     }
 
     boolean isAbandoned(final long timeoutNs, final KeyEffects out) {
-        return ageNs
-                >= Math.max(MIN_ROUND_TRIPS * out.roundTripNs(), Math.min(timeoutNs / TIMEOUT_SHARE, LONGEST_SHARE_NS));
+        return ageNs >= Math.max(MIN_ROUND_TRIPS * out.roundTripNs(), patienceNs(timeoutNs));
+    }
+
+    static long patienceNs(final long timeoutNs) {
+        return Math.min(timeoutNs / TIMEOUT_SHARE, LONGEST_SHARE_NS);
     }
 }

@@ -19,6 +19,7 @@ public sealed interface PhaseResult {
      * @param outbidTimestamp a ballot with a higher timestamp beats all that stood against this phase
      * @param purgedUpTo the highest timestamp that a replica without a state may have purged
      * @param clocks the replicas' clocks
+     * @param fate null unless an accept has lost, and no replica is known to have stored it
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Answered(
@@ -30,8 +31,14 @@ public sealed interface PhaseResult {
             boolean showsOpenRound,
             long outbidTimestamp,
             long purgedUpTo,
-            Clocks clocks)
+            Clocks clocks,
+            @Nullable AcceptFate fate)
             implements PhaseResult {
+        public Answered withoutFate() {
+            return new Answered(
+                    kind, isWon, version, state, promise, showsOpenRound, outbidTimestamp, purgedUpTo, clocks, null);
+        }
+
         /** Whether a replica has refused the ballot for its age. No real promise has the writer that it then reports. */
         boolean isBelowFloor() {
             return promise.writerId() == -1;

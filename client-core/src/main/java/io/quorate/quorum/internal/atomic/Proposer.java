@@ -64,6 +64,7 @@ public final class Proposer implements KeyMachine {
     // What it knows of the key from earlier phases.
     private @Nullable Base base;
     private @Nullable OwnClaim claim;
+    private @Nullable LostStep lostStep;
 
     private @Nullable QuorateException lastError;
 
@@ -119,6 +120,8 @@ public final class Proposer implements KeyMachine {
         }
         if (base != null && !waiting.first().change.isReady() && out.nowNs() - readyByNs(base, out) < 0) {
             out.wakeAt(readyByNs(base, out));
+        } else if (base != null && awaitsLostStep(base.state().lineage(), out)) {
+            out.wakeAt(out.nowNs() + out.roundTripNs());
         } else if (base != null) {
             failOvertaken(base.state().lineage(), base.step(), out);
             accept(base, out);
@@ -354,6 +357,9 @@ public final class Proposer implements KeyMachine {
         if (open.isEmpty() || read.version().compareTo(open.get(open.size() - 1).version()) < 0) {
             return;
         }
+        if (awaitsLostStep(chosen.state().lineage(), out)) {
+            return;
+        }
         final Attempt listed = listedIn(chosen.state().lineage());
         failOvertaken(chosen.state().lineage(), read.version(), out);
         open.clear();
@@ -424,6 +430,7 @@ public final class Proposer implements KeyMachine {
 
     private void answer(final Attempt chosen, final KeyEffects out) {
         overload = null;
+        lostStep = null;
         for (int i = 0; i < chosen.verdicts().length; i++) {
             if (waiting.remove(chosen.proposals().get(i))) {
                 out.succeed(chosen.proposals().get(i), chosen.verdicts()[i]);
@@ -462,6 +469,7 @@ public final class Proposer implements KeyMachine {
         final boolean wasFurtherStep = !ended.from().step().equals(ownBallot);
         if (wasFurtherStep) {
             contention.onOthersTurn();
+            lostStep = LostStep.of(ended.attempt(), answered, out.nowNs());
         }
         if (ended.wasIdle() || (wasFurtherStep && !answered.showsOpenRound())) {
             onOutdated(out);
@@ -515,9 +523,7 @@ public final class Proposer implements KeyMachine {
         lastError = failed.error();
         overload = failed.error() instanceof OverloadedException refusal ? refusal : overload;
         if (ended instanceof Stage.Proposing proposed && !failed.mayBeStored()) {
-            final Version withdrawn = proposed.attempt().version();
-            open.removeIf(attempt -> attempt.version().equals(withdrawn));
-            ended.proposals().forEach(proposal -> proposal.removeAttempt(withdrawn));
+            withdraw(proposed.attempt());
         }
         final boolean isCacheFull = failed.error() instanceof OverloadedException && areAllForCache(ended.proposals());
         if (ended instanceof Stage.Setting set && !isCacheFull && out.nowNs() - set.deadlineNs() < 0) {
@@ -531,6 +537,24 @@ public final class Proposer implements KeyMachine {
         }
         contention.onFailure();
         pause(out);
+    }
+
+    /** Forgets an attempt that no replica has stored. */
+    private void withdraw(final Attempt unstored) {
+        open.removeIf(attempt -> attempt.version().equals(unstored.version()));
+        unstored.proposals().forEach(proposal -> proposal.removeAttempt(unstored.version()));
+    }
+
+    /** Withdraws a step that this lineage would leave in doubt, if it was never stored. Returns true while a replica has yet to tell. */
+    private boolean awaitsLostStep(final Lineage lineage, final KeyEffects out) {
+        if (lostStep == null || open.isEmpty() || !lostStep.isForgottenBy(lineage)) {
+            return false;
+        }
+        final AcceptFate.Standing standing = lostStep.fate().standing();
+        if (standing == AcceptFate.Standing.NEVER_STORED && lostStep.isInTime(out.nowNs())) {
+            withdraw(lostStep.attempt());
+        }
+        return standing == AcceptFate.Standing.OPEN && out.nowNs() - lostStep.untilNs() < 0;
     }
 
     /** Replicas refuse short sets while others need the key. Any other failure meets a round too, which reports it. */
@@ -648,6 +672,7 @@ public final class Proposer implements KeyMachine {
         stage = Stage.Ready.CHOOSING;
         lastError = null;
         overload = null;
+        lostStep = null;
     }
 
     @Override

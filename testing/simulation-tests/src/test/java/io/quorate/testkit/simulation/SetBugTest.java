@@ -70,6 +70,15 @@ final class SetBugTest {
                 in("Proposer", "base = null; claim = null; remember(set);", "remember(set);")),
         HIDDEN_SET_NOT_REPEATED(
                 "shouldWinWhenAFinishedWriteCameFromAClockThatIsAhead", in("Proposal", "|| change.kind().isSet()", "")),
+        STORED_STEP_WITHDRAWN(
+                "shouldStayInDoubtWhenOneReplicaHasStoredTheStep",
+                in("Pairs", "timestamp, writerId) > 0;", "timestamp, writerId) >= 0;")),
+        MAJORITY_PROVES_A_STEP_UNSTORED(
+                "shouldStayInDoubtWhenOneReplicaDoesNotTell",
+                in("Pairs", "(mayBeStored || unprovenMask == 0)", "true")),
+        SET_LEAVES_A_REPLICA_BEHIND(
+                "shouldWaitForASilentReplicaOnlyWhenASetReplacesARound",
+                in("PhaseMachine", "&& pairs.mindsKeptBase", "&& false")),
         SETS_STARVE_ROUNDS(
                 "shouldGiveOthersTheirTurnWhenAClientThatIsAheadSetsAllTheTime",
                 in("AtomicExchange", "contested.addForRound(keyHash, floor.wallMs());", "")),

@@ -20,6 +20,7 @@ import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,8 +56,57 @@ final class SetScriptsTest {
         call(0, INCREMENT);
         call(1, set(100, Ttl.NONE));
 
-        final Object end = endOf(0, INCREMENT);
-        assertTrue(end instanceof InDoubtException || numberOf((Verdict) end) == 101, end::toString);
+        assertEquals(101, numberOf(call(0, INCREMENT)));
+    }
+
+    /** Replies take so unequal times that an increment can overtake a set on its way to the last replica. */
+    @Test
+    void shouldLeaveNothingInDoubtWhenCallsDoNotOverlap() {
+        final List<Change> changes = List.of(INCREMENT, INCREMENT, INCREMENT, set(100, Ttl.NONE));
+        for (long seed = 0; seed < 30; seed++) {
+            final Crowd three = new Crowd(seed, 3, 3, 10, seed % 2 * 100, 9_990_000);
+            final Random random = new Random(seed);
+            long expected = 0;
+            for (int i = 0; i < 60; i++) {
+                final Change change = changes.get(random.nextInt(changes.size()));
+                expected = change == INCREMENT ? expected + 1 : 100;
+                assertEquals(
+                        expected,
+                        three.await(three.call(random.nextInt(3), change, Crowd.TIMEOUT_NS)
+                                .<Object>handle((verdict, error) -> error == null ? numberOf(verdict) : error)),
+                        three::toString);
+                three.run(random.nextInt(3) == 0 ? 3 * Crowd.SECOND_NS : 0);
+            }
+        }
+    }
+
+    @Test
+    void shouldStayInDoubtWhenOneReplicaHasStoredTheStep() {
+        call(0, INCREMENT);
+        cut(1, 1, 2);
+        call(1, set(100, Ttl.NONE));
+
+        assertInstanceOf(InDoubtException.class, endOf(0, INCREMENT));
+    }
+
+    @Test
+    void shouldStayInDoubtWhenOneReplicaDoesNotTell() {
+        call(0, INCREMENT);
+        call(1, set(100, Ttl.NONE));
+        cut(0, 1, 2);
+
+        assertInstanceOf(InDoubtException.class, endOf(0, INCREMENT));
+    }
+
+    @Test
+    void shouldWaitForASilentReplicaOnlyWhenASetReplacesARound() {
+        call(0, INCREMENT);
+        cut(1, 1, 2);
+        for (final int roundTrips : List.of(6, 1)) {
+            final long startNs = crowd.world.nowNs();
+            call(1, set(100, Ttl.NONE));
+            assertEquals(roundTrips, (double) (crowd.world.nowNs() - startNs) / crowd.roundTripNs, 0.5);
+        }
     }
 
     @Test

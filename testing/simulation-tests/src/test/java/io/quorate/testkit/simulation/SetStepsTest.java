@@ -88,7 +88,8 @@ final class SetStepsTest implements KeyEffects {
                         false,
                         held.timestamp(),
                         0,
-                        new Clocks(new long[0], nowNs, nowNs)),
+                        new Clocks(new long[0], nowNs, nowNs),
+                        null),
                 this);
         proposer.proceed(this);
     }

@@ -53,6 +53,7 @@ final class SimulatedConnection implements ReplicaConnection {
     private boolean dialling;
     private boolean closed;
     private int dials;
+    private boolean hasDuplicated;
 
     SimulatedConnection(
             final SimulatedWorld world,
@@ -172,6 +173,7 @@ final class SimulatedConnection implements ReplicaConnection {
                 requests,
                 ReplicaRequest.mayWrite(copy) && copy.kind() != ReplicaRequest.REPAIR,
                 () -> wire.decodeRequest(message, (id, at) -> serve(id, at, overloaded, loop)));
+        hasDuplicated |= call.copies > 1 && copy.kind() == ReplicaRequest.ACCEPT;
         client.at(expiresNs, call::expire);
         if (faults.strikes(FaultClass.DISCONNECT, requests.name())) {
             breakSoon("the connection broke");
@@ -237,6 +239,11 @@ final class SimulatedConnection implements ReplicaConnection {
     @Override
     public boolean isReliable() {
         return wire.hasStreams() && (faults.isHealed() || (bug == PlantedBug.NONE && !faults.isOn(FaultClass.DROP)));
+    }
+
+    @Override
+    public boolean mayHaveDuplicated() {
+        return hasDuplicated;
     }
 
     @Override

@@ -32,6 +32,11 @@ public abstract class ForwardingEffects implements Effects {
     }
 
     @Override
+    public boolean mayHaveDuplicated(final int replica) {
+        return delegate.mayHaveDuplicated(replica);
+    }
+
+    @Override
     public boolean isSilent(final int replica) {
         return delegate.isSilent(replica);
     }

@@ -130,6 +130,11 @@ public final class DirectConnection implements ReplicaConnection {
     }
 
     @Override
+    public boolean mayHaveDuplicated() {
+        return false;
+    }
+
+    @Override
     public boolean wasHeardWithin(final long periodNs) {
         final Link link = current;
         return link != null && System.nanoTime() - link.heardNs() < periodNs;

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +60,10 @@ public final class GrpcConnection implements ReplicaConnection {
     private volatile long missedNs;
 
     private volatile boolean closing;
+
+    /** Until then, a reply to an accept may be that of a unary call. */
+    private final AtomicLong unaryAcceptsEndNs = new AtomicLong(System.nanoTime());
+
     private volatile boolean closed;
 
     /** Whether the node opened a stream but then did not understand it. */
@@ -144,6 +149,16 @@ public final class GrpcConnection implements ReplicaConnection {
     public boolean isReliable() {
         final Established current = established;
         return current != null && current.session instanceof StreamSession;
+    }
+
+    /** {@inheritDoc} A proxy may retry a unary call, but not a message within a stream. */
+    @Override
+    public boolean mayHaveDuplicated() {
+        return System.nanoTime() - unaryAcceptsEndNs.get() < 0;
+    }
+
+    void onUnaryAccept(final long finalDeadlineNs) {
+        unaryAcceptsEndNs.accumulateAndGet(finalDeadlineNs, (one, other) -> one - other > 0 ? one : other);
     }
 
     @Override

@@ -108,6 +108,9 @@ final class UnarySession implements Session {
                 return store(correlationId, request, deadline);
             }
             case ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT, ReplicaRequest.READ_PAIR -> {
+                if (request.kind() == ReplicaRequest.ACCEPT) {
+                    connection.onUnaryAccept(deadline.finalNs());
+                }
                 return atomic(correlationId, request, deadline);
             }
             case ReplicaRequest.RING_STATE ->
