@@ -814,6 +814,35 @@
   </build>
 
   <profiles>
+    <!--
+      Sources for the README's install, so that an IDE shows the Javadoc. The launcher stops before verify, and a quick build with
+      tests lacks this profile. It comes first so that full and release override its execution, and attach no second jar.
+    -->
+    <profile>
+      <id>installed-sources</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The normal build, with every check. Off with -Dquick. -->
     <profile>
       <id>full</id>
@@ -925,6 +954,7 @@
             <executions>
               <execution>
                 <id>sources</id>
+                <phase>package</phase>
                 <goals>
                   <goal>jar-no-fork</goal>
                 </goals>
@@ -1028,6 +1058,7 @@
             <executions>
               <execution>
                 <id>sources</id>
+                <phase>package</phase>
                 <goals>
                   <goal>jar-no-fork</goal>
                 </goals>
