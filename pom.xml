@@ -35,6 +35,7 @@
     <module>packaging/bom</module>
     <module>proto</module>
     <module>support/user-files</module>
+    <module>support/module-path</module>
     <module>client-core</module>
     <module>load-targets/load-target-api</module>
     <module>support/redis-client</module>
@@ -227,6 +228,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-user-files</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-module-path</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -4,7 +4,7 @@ module io.quorate.samples.modules {
     requires io.quorate.transport.direct;
     requires io.quorate.transport.grpc;
 
-    // Java does not find these by itself: Quorate's jars have module names, but no module descriptors.
+    // For the gRPC transport. A program with only the direct transport needs none of these.
     requires com.dynatrace.hash4j;
     requires com.google.common;
     requires org.slf4j;

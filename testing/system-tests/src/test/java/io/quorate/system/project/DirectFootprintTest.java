@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.quorate.QuorateClient;
+import io.quorate.internal.modules.NoContentHandlers;
 import io.quorate.internal.tls.TlsFiles;
 import io.quorate.system.Project;
 import io.quorate.transport.direct.DirectTransport;
@@ -32,6 +33,7 @@ class DirectFootprintTest {
     private static final Map<String, Class<?>> ALLOWED = Map.ofEntries(
             Map.entry(DIRECT, DirectTransport.class),
             Map.entry("quorate-user-files", TlsFiles.class),
+            Map.entry("quorate-module-path", NoContentHandlers.class),
             Map.entry("quorate-client-core", QuorateClient.class),
             Map.entry("agrona", BitUtil.class),
             Map.entry("hash4j", Hashing.class),
@@ -43,9 +45,9 @@ class DirectFootprintTest {
             + "[not(scope='test' or scope='provided' or optional='true')]/artifactId";
 
     @Test
-    void shouldBringOnlyClientCoreAndUserFilesWhenAnApplicationDependsOnIt() throws Exception {
+    void shouldBringOnlyClientCoreAndOurHelpersWhenAnApplicationDependsOnIt() throws Exception {
         final Set<String> expected = brought("quorate-client-core");
-        expected.addAll(List.of(DIRECT, "quorate-user-files"));
+        expected.addAll(List.of(DIRECT, "quorate-user-files", "quorate-module-path"));
 
         assertEquals(expected, brought(DIRECT));
         assertEquals(new TreeSet<>(ALLOWED.keySet()), expected);
