@@ -248,7 +248,7 @@ class EveryMethodTest {
         } else if (name.contains("All") && target.isMap()) {
             checkMapBatch(name, call, result, model);
         } else if (name.contains("All")) {
-            checkBatch(name, call, result, model);
+            checkBatch(call, result, model);
         } else if (key == null || call.values.contains(null) || name.equals("purge")) {
             // Nodes purge only versions from the future. The other two send nothing, so the policy has no say.
             assertTrue(result instanceof ValidationException || name.equals("explain") || name.equals("newVersion"));
@@ -287,8 +287,7 @@ class EveryMethodTest {
         }
     }
 
-    private static void checkBatch(
-            final String name, final ModelCall call, final Object result, final Map<String, String> model) {
+    private static void checkBatch(final ModelCall call, final Object result, final Map<String, String> model) {
         final List<?> results = result instanceof Map<?, ?> byKey
                 ? call.textKeys.stream().map(byKey::get).toList()
                 : (List<?>) result;

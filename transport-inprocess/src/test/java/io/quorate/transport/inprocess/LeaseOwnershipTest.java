@@ -99,7 +99,7 @@ final class LeaseOwnershipTest {
 
     @Test
     void shouldNotRunTheWorkWhenOthersHoldTheLease() {
-        keys.acquire(NAME, HOUR, HOUR).orElseThrow();
+        assertTrue(keys.acquire(NAME, HOUR, HOUR).isPresent());
         final AtomicInteger runs = new AtomicInteger();
 
         assertThrows(
