@@ -96,7 +96,7 @@ final class AtomicLoad implements AutoCloseable {
 
     /** Waits until some more operations have had a result. */
     void awaitProgress() throws InterruptedException {
-        final long enough = resultCount() + 50;
+        final long enough = resultCount() + 50L;
         assertTrue(Poll.withinSeconds(PATIENCE_S, () -> resultCount() >= enough), "the callers do not go on");
     }
 
