@@ -290,10 +290,16 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     private boolean tryBegin(
             final Single single, final byte[] key, final byte[] value, final long leftNs, final BatchStage now) {
         final boolean hasOwnKeys = !window.isEmpty();
-        single.admissionState(admissionOfNext(now, hasOwnKeys));
+        single.admissionState(now instanceof BatchStage.Resumed resumed ? resumed.admission() : AdmissionState.FIRST);
         single.bytes = (long) key.length + value.length;
         single.lastNumber = window.enter(1, single.bytes);
         single.begin(key, value, leftNs);
+        if (single.admissionState() != AdmissionState.DEFERRED) {
+            isAdmitted = true;
+        } else if (!mayWait(now)) {
+            single.admissionState(AdmissionState.GAVE_UP);
+            single.begin(key, value, leftNs);
+        }
         if (single.admissionState() != AdmissionState.DEFERRED) {
             order.remove(1);
             stage.compareAndSet(now, isRefusedToTheEnd(now) ? now : RUNNING);
@@ -311,15 +317,11 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     }
 
     /** A full client refuses a new future, but not the rest of a batch that it has admitted. */
-    private AdmissionState admissionOfNext(final BatchStage now, final boolean hasOwnKeys) {
-        if (now instanceof BatchStage.Resumed resumed) {
-            return resumed.admission();
-        }
-        final boolean isOverdue =
-                now instanceof BatchStage.Stalled stalled && calls.env().nowNs() - stalled.untilNs() >= 0;
-        isAdmitted |= hasOwnKeys || succeeded.get() > 0;
-        final boolean mayWait = caller != null || hasOwnKeys || (isAdmitted && !isOverdue);
-        return mayWait ? AdmissionState.FIRST : AdmissionState.GAVE_UP;
+    private boolean mayWait(final BatchStage now) {
+        final boolean isOverdue = now instanceof BatchStage.Stalled stalled
+                && !stalled.isBehindOwnKeys()
+                && calls.env().nowNs() - stalled.untilNs() >= 0;
+        return caller != null || (isAdmitted && !isOverdue);
     }
 
     /** The engine has taken the next keys as one operation. Returns the first one's number in the window. */
