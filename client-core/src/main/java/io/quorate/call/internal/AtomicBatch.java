@@ -6,6 +6,7 @@ import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Verdict;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -56,6 +57,12 @@ public final class AtomicBatch<T, R> extends Batch<T, R> {
         return new Item(index);
     }
 
+    /** The prepare of a delete brings the value. */
+    @Override
+    boolean beginsNarrow() {
+        return !onlyReads() && action.content() == Content.NONE;
+    }
+
     @Override
     boolean isSafeToRepeat() {
         return onlyReads();
@@ -102,6 +109,8 @@ public final class AtomicBatch<T, R> extends Batch<T, R> {
 
         @Override
         public void onVerdict(final Verdict verdict) {
+            final Entry found = verdict.before();
+            replyBytes = found == null ? 0 : found.value().length;
             Throwable fault = verdict.fault();
             try {
                 if (fault == null) {

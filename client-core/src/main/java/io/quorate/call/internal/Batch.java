@@ -123,9 +123,12 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     abstract Single newSingle(int index);
 
     /** Offers the keys from an index on. If it takes some, it calls {@link #onTaken}. */
-    Offer offer(final int index, final int freePlaces, final long leftNs) {
+    Offer offer(final int index, final int places, final int freePlaces, final long leftNs) {
         return Offer.DECLINED;
     }
+
+    /** Whether it spends a round trip to learn the size of its replies, which its caller does not think of. */
+    abstract boolean beginsNarrow();
 
     /** The pumping thread has started all that it may. */
     void afterStarts() {}
@@ -139,6 +142,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     /** {@return this, started} */
     public final Batch<T, R> start() {
         traces = calls.engine().traceBatch(kind, entries.size());
+        if (beginsNarrow()) {
+            window.beginNarrow();
+        }
         isAccepted = batches.tryEnter();
         if (entries.size() == 0) {
             finish();
@@ -248,7 +254,8 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         // What a caller has got by waiting for capacity is for one key.
         final boolean isFreeToChoose = leftNs > 0 && now == RUNNING && order.isInOrder();
         final boolean mayPostpone = isFreeToChoose && postponesKeys();
-        final Offer offer = isFreeToChoose && !mayPostpone ? offer(index, freePlaces, leftNs) : Offer.DECLINED;
+        final Offer offer =
+                isFreeToChoose && !mayPostpone ? offer(index, window.places(), freePlaces, leftNs) : Offer.DECLINED;
         if (offer != Offer.DECLINED) {
             return offer == Offer.TAKEN;
         }
@@ -440,6 +447,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
         long bytes;
 
+        /** Of the values that its keys have brought. */
+        long replyBytes;
+
         @Override
         public final boolean hasBlockedCaller() {
             return caller != null;
@@ -475,6 +485,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
                 return;
             }
             if (successes > 0) {
+                window.onReplies(successes, replyBytes);
                 succeeded.addAndGet(successes);
                 failingSinceNs.set(null);
             }

@@ -13,6 +13,9 @@ final class BatchWindow {
     private static final int BYTES_SHARE = 4;
     private static final int KEYS_SHARE = 2;
 
+    /** However large the replies are. */
+    private static final int FEWEST_PLACES = 16;
+
     /** What the client knows of why keys hang. */
     enum Outlook {
         /** Hung keys still fill the client's send window, so only one set of places may be added. */
@@ -24,10 +27,12 @@ final class BatchWindow {
         NEXT_KEYS_ARE_HEALTHY
     }
 
-    private final int places;
+    private final int maxPlaces;
     private final int maxKeys;
     private final long maxBytes;
 
+    private int places;
+    private long replyBytes;
     private int keys;
     private long bytes;
     private int occupied;
@@ -40,9 +45,26 @@ final class BatchWindow {
     private boolean hasMoved;
 
     BatchWindow(final int places, final int maxInFlight, final long maxInFlightBytes) {
+        this.maxPlaces = places;
         this.places = places;
         this.maxKeys = Math.max(places, maxInFlight / KEYS_SHARE);
         this.maxBytes = maxInFlightBytes / BYTES_SHARE;
+    }
+
+    /** Keeps it narrow until a reply has shown how large the values are. */
+    synchronized void beginNarrow() {
+        places = Math.min(maxPlaces, FEWEST_PLACES);
+    }
+
+    /** Replies take memory and time too, so large ones leave fewer places. */
+    synchronized void onReplies(final int count, final long totalBytes) {
+        replyBytes =
+                Math.max(totalBytes / count, replyBytes - replyBytes * Math.min(count, FEWEST_PLACES) / FEWEST_PLACES);
+        places = (int) Math.min(maxPlaces, Math.max(FEWEST_PLACES, maxBytes / Math.max(1, replyBytes)));
+    }
+
+    synchronized int places() {
+        return places;
     }
 
     synchronized int freePlaces() {
@@ -89,7 +111,7 @@ final class BatchWindow {
         final boolean isOvertaken = occupied > nextNumber - 1 - lastSucceeded;
         final boolean helps =
                 switch (outlook) {
-                    case UNKNOWN -> isOvertaken && keys <= places;
+                    case UNKNOWN -> isOvertaken && keys <= maxPlaces;
                     case NODES_ARE_OUT -> isOvertaken;
                     case NEXT_KEYS_ARE_HEALTHY -> true;
                 };

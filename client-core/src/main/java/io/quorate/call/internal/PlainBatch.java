@@ -48,23 +48,28 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
     }
 
     @Override
-    Offer offer(final int index, final int freePlaces, final long leftNs) {
+    Offer offer(final int index, final int places, final int freePlaces, final long leftNs) {
         if (!fitsChunk(index) || !fitsChunk(index + 1) || !calls.engine().takesChunks(kind)) {
             return Offer.DECLINED;
         }
-        final int concurrency = calls.batchConcurrency();
+
         final int left = entries.size() - index;
-        if (freePlaces < Math.min(left, concurrency / SMALLEST_CHUNK_SHARE)) {
+        if (freePlaces < Math.min(left, places / SMALLEST_CHUNK_SHARE)) {
             return Offer.NEEDS_MORE_PLACES;
         }
         // With two chunks in flight, client and nodes work at the same time.
-        final int wanted = left <= freePlaces ? left : Math.min(freePlaces, concurrency / 2);
+        final int wanted = left <= freePlaces ? left : Math.min(freePlaces, places / 2);
         if (wanted > Chunk.MAX_KEYS) {
             beginBurst();
         }
         return wanted > 1 && new Part(index, Math.min(wanted, Chunk.MAX_KEYS)).tryBegin(leftNs)
                 ? Offer.TAKEN
                 : Offer.DECLINED;
+    }
+
+    @Override
+    boolean beginsNarrow() {
+        return kind == OperationKind.DELETE && entries.wantsPrevious() && entries.size() > calls.batchConcurrency();
     }
 
     private boolean fitsChunk(final int index) {
@@ -100,9 +105,10 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
     }
 
     /** Stores the result of a key, and returns whether it has succeeded. */
-    private boolean take(final int index, final OperationView view) {
+    private boolean take(final Member member, final int index, final OperationView view) {
         final QuorateException error = view.error();
         if (error == null) {
+            member.replyBytes += view.valueLength();
             entries.succeeded(index, reader.read(view));
         } else {
             keyFailed(index, error);
@@ -154,7 +160,7 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
         void decided(final OperationView view) {
             final boolean isOk;
             try {
-                isOk = take(index, view);
+                isOk = take(this, index, view);
             } catch (final Throwable fault) {
                 onEnded(1, 0, fault);
                 return;
@@ -244,7 +250,7 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
 
         @Override
         public void onDecided(final int position, final OperationView view) {
-            successes += take(first + position, view) ? 1 : 0;
+            successes += take(this, first + position, view) ? 1 : 0;
             decidedCount++;
         }
 

@@ -37,6 +37,19 @@ class BatchWindowTest {
         assertEquals(0, window.freePlaces());
     }
 
+    @Test
+    void shouldHaveFewerPlacesWhenRepliesAreLarge() {
+        final BatchWindow wide = new BatchWindow(128, 10_000, 64 << 20);
+        wide.beginNarrow();
+        assertEquals(16, wide.freePlaces());
+
+        wide.onReplies(1, 1 << 19);
+        assertEquals(32, wide.freePlaces());
+
+        wide.onReplies(32, 3_200);
+        assertEquals(128, wide.freePlaces());
+    }
+
     private void checkTwice() {
         window.setAsideIfHung(BatchWindow.Outlook.UNKNOWN);
         window.setAsideIfHung(BatchWindow.Outlook.UNKNOWN);

@@ -294,7 +294,7 @@ class ModuleRulesTest {
      * listed. Each of these looks things up in it, and never walks it.
      */
     private static final List<String> MAY_LOOK_UP = List.of(
-            "io.quorate.FutureCalls",
+            "io.quorate.ByteEntries",
             "io.quorate.engine.internal.operation.RepairQueue",
             "io.quorate.engine.internal.ring.PendingRingRequests",
             "io.quorate.node.DefaultFacts",
