@@ -19,6 +19,14 @@ public final class AtomicStates {
     /** The expiry of a state that has none. */
     public static final long NEVER = Long.MAX_VALUE;
 
+    /**
+     * In the answer to a set, this bit of a lower promise's writer ID says that the set has replaced that round's state, which does not expire.
+     * No stored promise has the bit.
+     *
+     * @since 0.7.0
+     */
+    public static final long KEPT_BASE_MARK = 1;
+
     /** How much longer a state is than the user's value in it, at most, in bytes. */
     public static final int MAX_OVERHEAD_BYTES = 2_100;
 
@@ -41,6 +49,17 @@ public final class AtomicStates {
         return state.length > Long.BYTES && state[0] == FORMAT
                 ? ByteBuffer.wrap(state).getLong(1)
                 : NEVER;
+    }
+
+    /**
+     * Tells whether the state in a reply has a value that never expires.
+     *
+     * @param reply has a state as its value
+     * @return false if it has no state
+     * @since 0.7.0
+     */
+    public static boolean hasLastingValue(final ReplicaReply reply) {
+        return valueExpiresAtMs(reply.bytes(), reply.valueOffset(), reply.valueLength()) == NEVER;
     }
 
     /** When the user's value expires, or {@link #NO_VALUE}. The buffer may have either byte order. */

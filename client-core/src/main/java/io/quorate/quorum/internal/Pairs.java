@@ -4,6 +4,7 @@ import io.quorate.quorum.internal.atomic.AcceptFate;
 import io.quorate.quorum.internal.atomic.Ballots;
 import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.quorum.internal.atomic.PhaseResult;
+import io.quorate.transport.AtomicStates;
 import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -44,9 +45,6 @@ final class Pairs {
 
     private boolean mayBeStored;
     private @Nullable AcceptFate fate;
-
-    /** Whether it is a set that waits for all replicas if it replaces another client's base. */
-    boolean mindsKeptBase;
 
     /** Whether the highest state is from a replica that has granted the request. */
     boolean isHighestGranted;
@@ -102,7 +100,7 @@ final class Pairs {
         isGranted = false;
         isFoundChosen = false;
         hasFallback = false;
-        mindsKeptBase = false;
+
         mayBeStored = kind != ReplicaRequest.ACCEPT;
         fate = null;
     }
@@ -134,11 +132,13 @@ final class Pairs {
         }
     }
 
-    /** A node tells a short set of a lower promise only if the set has replaced the state of that round. */
+    /** Whether a node has said that this set replaces another client's base. */
     boolean showsKeptBase() {
         for (int rest = grantedMask; rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
-            if (Ballots.mayBeInUse(promises.timestamps[replica], promises.writerIds[replica], timestamp, writerId)) {
+            if ((promises.writerIds[replica] & AtomicStates.KEPT_BASE_MARK) != 0
+                    && Ballots.mayBeInUse(
+                            promises.timestamps[replica], promises.writerIds[replica], timestamp, writerId)) {
                 return true;
             }
         }

@@ -60,14 +60,6 @@ public final class PhaseMachine implements QuorumMachine {
     }
 
     /**
-     * Makes a set wait briefly for all healthy replicas, if another client may have kept the state before it as a base. That client's next step
-     * then finds the set everywhere, and so is not in doubt: see {@link io.quorate.quorum.internal.atomic.AcceptFate}.
-     */
-    public static void mindKeptBase(final OperationState op) {
-        pairsOf(op).mindsKeptBase = true;
-    }
-
-    /**
      * Copies what a phase has found.
      *
      * @param op a phase that was decided as {@link Decision#OK}
@@ -173,7 +165,7 @@ public final class PhaseMachine implements QuorumMachine {
         final int confirmations = pairs.confirmations(op.found.candidate);
         pairs.isGranted = quorums.areMet(grants, op.required);
         pairs.isFoundChosen = quorums.areMet(confirmations, op.required);
-        if (pairs.isGranted && pairs.mindsKeptBase && awaitsAll(op, out)) {
+        if (pairs.isGranted && pairs.showsKeptBase() && awaitsAll(op, out)) {
             return;
         }
         if (pairs.isGranted || pairs.isFoundChosen) {
@@ -231,9 +223,12 @@ public final class PhaseMachine implements QuorumMachine {
         return true;
     }
 
+    /**
+     * A set that has replaced another client's base waits briefly for all healthy replicas. That client's next step then finds the set everywhere,
+     * and so is not in doubt: see {@link io.quorate.quorum.internal.atomic.AcceptFate}.
+     */
     private static boolean awaitsAll(final OperationState op, final Effects out) {
-        final Pairs pairs = pairsOf(op);
-        if (op.sender.healthyAmong(roundOf(op).firstAttemptMask()) == 0 || !pairs.showsKeptBase()) {
+        if (op.sender.healthyAmong(roundOf(op).firstAttemptMask()) == 0) {
             return false;
         }
         return waits(op, Math.min(LONGEST_WAIT_FOR_ALL_NS, (op.sender.deadlineNs - op.nowNs()) / 2), out)

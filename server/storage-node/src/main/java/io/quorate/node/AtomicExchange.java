@@ -29,6 +29,7 @@ final class AtomicExchange implements ReplySink {
 
     private static final Logger LOG = LoggerFactory.getLogger(AtomicExchange.class);
     private static final byte[] NO_VALUE = {};
+    private static final int MAX_INSPECTED_BYTES = 4 << 10;
 
     /** The buffers for one record at a time. */
     record Step(NodeRequest request, NodeReply reply) {}
@@ -52,8 +53,8 @@ final class AtomicExchange implements ReplySink {
     private int purgeCount;
     private boolean isOldWrite;
 
-    /** Of the state that an accept has replaced, or 0. */
-    private long replacedTimestamp;
+    /** Of the state that a set has replaced, if a client may have kept that as a base; otherwise 0. */
+    private long replacedBaseTimestamp;
 
     /** Null unless its write is in flight. */
     private InFlight.@Nullable Group writing;
@@ -125,11 +126,13 @@ final class AtomicExchange implements ReplySink {
     }
 
     private void store(final byte[] name, final int flags, final byte[] value) {
+        written = value;
         step.begin(ReplicaRequest.STORE)
-                .flags(flags & ReplicaRequest.FLAG_TOMBSTONE)
+                .flags((flags & ReplicaRequest.FLAG_TOMBSTONE)
+                        | (inspectsReplaced() ? ReplicaRequest.FLAG_WANT_PREVIOUS : 0))
                 .version(timestamp, storedWriterId())
                 .keyAndValue(name, value);
-        written = value;
+
         write(Reserve.NONE);
     }
 
@@ -268,9 +271,7 @@ final class AtomicExchange implements ReplySink {
 
     private void takeState(final NodeReply reply) {
         if (kind == ReplicaRequest.ACCEPT) {
-            replacedTimestamp = reply.result() == ReplicaReply.STORED && reply.previous() > ReplicaReply.ABSENT
-                    ? reply.previousTimestamp()
-                    : 0;
+            replacedBaseTimestamp = hasReplacedABase(reply) ? reply.previousTimestamp() : 0;
             // Only its version matters, so a value need not be told from a tombstone.
             answer.setPrevious(ReplicaReply.TOMBSTONE, reply.timestamp(), reply.writerId());
         } else if (reply.result() == ReplicaReply.ABSENT) {
@@ -298,19 +299,36 @@ final class AtomicExchange implements ReplySink {
             isSecondStep = false;
             answer.clear();
             read(ReplicaRequest.READ, AtomicNames.stateOf(key));
+        } else if (hasEndedRound()) {
+            answer.setHeld(ReplicaReply.STORED, answer.timestamp(), answer.writerId() | AtomicStates.KEPT_BASE_MARK);
+            answer.complete();
         } else {
             if (kind != ReplicaRequest.READ_PAIR && !isOrderedSet(written)) {
                 mindUnpromisedState();
-            } else if (isShortSet && !endsRound() && Long.compareUnsigned(answer.timestamp(), timestamp) < 0) {
-                answer.setHeld(ReplicaReply.STORED, timestamp, PrepareCondition.removeFrom(writerId));
             }
             answer.complete();
         }
     }
 
-    /** Only a set that has replaced a round's state learns that lower promise, since the round's client may go on without a prepare. */
-    private boolean endsRound() {
-        return isShortSet && replacedTimestamp != 0 && replacedTimestamp == answer.timestamp();
+    /** Whether a set has replaced the state of the latest round, whose client may go on without a prepare. */
+    private boolean hasEndedRound() {
+        return replacedBaseTimestamp != 0
+                && replacedBaseTimestamp == answer.timestamp()
+                && replacedBaseTimestamp != timestamp;
+    }
+
+    /** Clients keep no state that expires. A large set spares the copy of the old value, and goes by its own expiry. */
+    private boolean hasReplacedABase(final NodeReply reply) {
+        if (!isShortSet || reply.result() != ReplicaReply.STORED || reply.previous() != ReplicaReply.VALUE) {
+            return false;
+        }
+        return inspectsReplaced()
+                ? AtomicStates.hasLastingValue(reply)
+                : AtomicStates.expiresAtMs(written) == AtomicStates.NEVER;
+    }
+
+    private boolean inspectsReplaced() {
+        return isShortSet && written.length <= MAX_INSPECTED_BYTES;
     }
 
     /** It is above all that had finished before its call, so only a stored promise stands against it; see {@code ShortSet}. */
@@ -327,7 +345,7 @@ final class AtomicExchange implements ReplySink {
             return;
         }
 
-        if (kind == ReplicaRequest.ACCEPT && !endsRound()) {
+        if (kind == ReplicaRequest.ACCEPT) {
             answer.setHeld(ReplicaReply.STORED, stateTimestamp, stateBallot);
         }
         if (isShortSet || Versions.compare(stateTimestamp, stateBallot, timestamp, writerId) <= 0) {

@@ -109,9 +109,7 @@ public final class PhaseStart {
             if ((phase.flags() & ReplicaRequest.FLAG_UNPREPARED) != 0 || phase.isForCache()) {
                 PhaseMachine.allowFallback(slot.state());
             }
-            if (phase.mayReplaceKeptBase()) {
-                PhaseMachine.mindKeptBase(slot.state());
-            }
+
             final byte[] state = Objects.requireNonNullElse(phase.state(), NO_BYTES);
             slot.request().key(key, 0, key.length);
             slot.request().value(state, 0, state.length, phase.state() == null);

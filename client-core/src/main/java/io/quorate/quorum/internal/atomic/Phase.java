@@ -1,6 +1,5 @@
 package io.quorate.quorum.internal.atomic;
 
-import io.quorate.transport.AtomicStates;
 import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
@@ -39,13 +38,6 @@ public record Phase(byte kind, Version version, byte @Nullable [] state, int fla
     /** False for a conditional prepare. */
     public boolean onlyReads() {
         return kind == ReplicaRequest.READ_PAIR && version.timestamp() == 0;
-    }
-
-    /** Whether it is a short set without a TTL. Keys with a TTL, such as a cache's, have no kept bases. */
-    public boolean mayReplaceKeptBase() {
-        return (flags & ReplicaRequest.FLAG_UNPREPARED) != 0
-                && state != null
-                && AtomicStates.expiresAtMs(state) == AtomicStates.NEVER;
     }
 
     Phase forCache() {

@@ -78,7 +78,7 @@ final class SetBugTest {
                 in("Pairs", "(mayBeStored || unprovenMask == 0)", "true")),
         SET_LEAVES_A_REPLICA_BEHIND(
                 "shouldWaitForASilentReplicaOnlyWhenASetReplacesARound",
-                in("PhaseMachine", "&& pairs.mindsKeptBase", "&& false")),
+                in("PhaseMachine", "&& pairs.showsKeptBase()", "&& false")),
         SETS_STARVE_ROUNDS(
                 "shouldGiveOthersTheirTurnWhenAClientThatIsAheadSetsAllTheTime",
                 in("AtomicExchange", "contested.addForRound(keyHash, floor.wallMs());", "")),

@@ -62,7 +62,8 @@ final class SetScriptsTest {
     /** Replies take so unequal times that an increment can overtake a set on its way to the last replica. */
     @Test
     void shouldLeaveNothingInDoubtWhenCallsDoNotOverlap() {
-        final List<Change> changes = List.of(INCREMENT, INCREMENT, INCREMENT, set(100, Ttl.NONE));
+        final List<Change> changes =
+                List.of(INCREMENT, INCREMENT, INCREMENT, set(100, Ttl.NONE), set(100, Ttl.of(3_600_000)));
         for (long seed = 0; seed < 30; seed++) {
             final Crowd three = new Crowd(seed, 3, 3, 10, seed % 2 * 100, 9_990_000);
             final Random random = new Random(seed);
@@ -240,6 +241,16 @@ final class SetScriptsTest {
             assertEquals(
                     List.of(), ends.stream().filter(Throwable.class::isInstance).toList(), many::toString);
         }
+    }
+
+    @Test
+    void shouldWaitForNoSilentReplicaWhenASetReplacesAValueThatExpires() {
+        call(0, Changes.put(Crowd.KEY, TTL));
+        cut(1, 1, 2);
+        final long startNs = crowd.world.nowNs();
+        call(1, set(100, TTL));
+
+        assertEquals(1, (double) (crowd.world.nowNs() - startNs) / crowd.roundTripNs, 0.5);
     }
 
     private static Change set(final int number, final Ttl ttl) {
