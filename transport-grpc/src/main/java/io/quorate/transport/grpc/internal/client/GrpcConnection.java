@@ -62,7 +62,7 @@ public final class GrpcConnection implements ReplicaConnection {
     private volatile boolean closing;
 
     /** Until then, a reply to an accept may be that of a unary call. */
-    private final AtomicLong unaryAcceptsEndNs = new AtomicLong(System.nanoTime());
+    private final AtomicLong unaryAcceptsEndNs;
 
     private volatile boolean closed;
 
@@ -77,6 +77,7 @@ public final class GrpcConnection implements ReplicaConnection {
 
     public GrpcConnection(final ClientRuntime runtime, final NodeDescriptor node, final ReplicaListener listener) {
         this.runtime = runtime;
+        this.unaryAcceptsEndNs = new AtomicLong(runtime.nowNs());
         this.node = node;
         this.listener = new SafeListener(listener);
         this.runs = listener instanceof ReplyRun.Source source ? source : null;
@@ -154,7 +155,7 @@ public final class GrpcConnection implements ReplicaConnection {
     /** {@inheritDoc} A proxy may retry a unary call, but not a message within a stream. */
     @Override
     public boolean mayHaveDuplicated() {
-        return System.nanoTime() - unaryAcceptsEndNs.get() < 0;
+        return nowNs() - unaryAcceptsEndNs.get() < 0;
     }
 
     void onUnaryAccept(final long finalDeadlineNs) {
