@@ -97,6 +97,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     private @Nullable BatchErrors errors;
     private boolean isAdmitted;
     private int tracedSkips;
+    private int lateRefusals;
 
     Batch(
             final Calls calls,
@@ -250,7 +251,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         if (timeout.isPerKey() && (index > 0 || !order.isInOrder())) {
             deadlineNs = nowNs + timeout.ns();
         }
-        final long leftNs = isRefusedToTheEnd(now) ? 1 : now.startsKeys() ? deadlineNs - nowNs : 0;
+        final long leftNs = isRefusedToTheEnd(now) && lateRefusals++ < BatchErrors.MAX_OWN_ERRORS
+                ? 1
+                : now.startsKeys() ? deadlineNs - nowNs : 0;
         // What a caller has got by waiting for capacity is for one key.
         final boolean isFreeToChoose = leftNs > 0 && now == RUNNING && order.isInOrder();
         final boolean mayPostpone = isFreeToChoose && postponesKeys();
@@ -280,7 +283,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         return true;
     }
 
-    /** The wait for capacity has used up the call's time. The engine then refuses each key, since its error names the cause. */
+    /** The wait for capacity has used up the call's time. The engine then refuses the next keys, since its error names the cause. */
     private boolean isRefusedToTheEnd(final BatchStage now) {
         return !timeout.isPerKey()
                 && now instanceof BatchStage.Resumed resumed

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class BatchErrors {
 
     /** Further keys share an error. A million errors would hold up the loop for seconds. */
-    private static final int MAX_OWN_ERRORS = 1_000;
+    static final int MAX_OWN_ERRORS = 1_000;
 
     private final OperationKind kind;
     private final int keyCount;
