@@ -6,6 +6,7 @@ import io.quorate.engine.internal.atomic.QueuePosition.Standing;
 import io.quorate.engine.internal.atomic.WaiterStage.Step;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
+import io.quorate.error.QuorumNotMetException;
 import io.quorate.quorum.internal.atomic.Chain;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
@@ -499,7 +500,9 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
 
     private void onError(final QuorateException error) {
         group().onError();
-        if (!hasPlace() && group().tryDismiss(this)) {
+        if (error instanceof QuorumNotMetException notMet
+                && notMet.reason() == QuorumNotMetException.Reason.DEADLINE
+                && group().tryDismiss(this)) {
             // Its timeout may be too short, so it goes on alone.
             group().remove(this);
             passLead(group().first(), null);

@@ -46,7 +46,7 @@ final class WaiterGroup {
 
     private boolean mayLackPlaces;
     private long nextJoinNs;
-    private long longestTimeoutNs;
+
     private boolean hasDismissed;
 
     // The latest read of the lease.
@@ -64,7 +64,7 @@ final class WaiterGroup {
 
     void add(final LeaseWaiter follower) {
         members.put(follower.id(), follower);
-        longestTimeoutNs = Math.max(longestTimeoutNs, follower.timeoutNs());
+
         mayLackPlaces = true;
         joinFollowers();
     }
@@ -80,9 +80,11 @@ final class WaiterGroup {
         }
     }
 
-    /** Whether a leader that fails should leave. Only one may until a read succeeds, or an outage would split the whole group. */
+    /** Whether a leader that times out should leave. Only one may until a read succeeds, or an outage would split the whole group. */
     boolean tryDismiss(final LeaseWaiter failed) {
-        final boolean leaves = failed == leader && !hasDismissed && failed.timeoutNs() < longestTimeoutNs;
+        final boolean leaves = failed == leader
+                && !hasDismissed
+                && members.values().stream().anyMatch(member -> member.timeoutNs() > failed.timeoutNs());
         hasDismissed |= leaves;
         return leaves;
     }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The waiters of a lease, in virtual time. {@code quorate.crowd.seed} chooses the seed. */
 @ExtendWith(QuietLogs.class)
@@ -273,8 +274,15 @@ final class CrowdedLeaseTest {
         assertTrue(follower.isCompletedExceptionally());
     }
 
-    @Test
-    void shouldServeAFollowerWhenItsLeadersTimeoutIsTooShort() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldServeAFollowerWhenItsLeadersTimeoutIsTooShort(final boolean hasPlace) {
+        if (hasPlace) {
+            final LeaseHolder first = take(1);
+            crowd.then(
+                    queue(LONG_NS, 0).get(0), (won, error) -> won.orElseThrow().release(none -> {}));
+            crowd.after(1, SECOND_NS, () -> first.release(none -> {}));
+        }
         final var unused = crowd.engine(0)
                 .newWaiter(Crowd.KEY, new LeaseWaiter.Request(10_000, 0, LONG_NS, crowd.roundTripNs / 10, null))
                 .start();
