@@ -41,7 +41,7 @@ final class BatchBugTest {
         ONE_STORE_VOTES_TWICE(
                 script("shouldGiveOneVoteWhenTwoMembersHaveOneStore"), in("ChunkSends", "!isKnown(high, low)", "true")),
         MOVING_KEY_ASKS_NEW_MEMBERS_ALONE(
-                simulation(12), in("ChunkSlot", "keys.ring().formerReplicas(keys.ringSlot(key)) == 0", "true")),
+                simulation(53), in("ChunkSlot", "keys.ring().formerReplicas(keys.ringSlot(key)) == 0", "true")),
         WRITES_SHARE_A_VERSION(simulation(0), in("ChunkKeys", "key == 0 ? first : clock.next(0)", "first")),
         HAND_OVER_CHANGES_THE_VERSION(
                 asSingles(0),
