@@ -139,7 +139,10 @@ class ChangingClusterIT {
         cluster.awaitVote(number);
         final Program ending = cluster.begin("add", name);
         final Program twin = cluster.begin("add", name);
-        assertTrue(Poll.withinSeconds(PATIENCE_S, () -> cluster.node(0).metric("quorate_node_ring_epoch") == 3));
+        if (!Poll.withinSeconds(PATIENCE_S, () -> cluster.node(0).metric("quorate_node_ring_epoch") == 3)) {
+            twin.kill();
+            throw new AssertionError("the last ring is not out; a driver has said: " + twin.end());
+        }
         ending.kill();
         NodeProcesses.succeed(twin);
     }
