@@ -597,4 +597,18 @@ public final class AsyncAtomicKeys {
     public <V> AsyncAtomicMap<V> map(final String name, final Codec<V> codec) {
         return new AsyncAtomicKeyMap<>(calls, new MapFormat<>(name, codec));
     }
+
+    /**
+     * Returns a rate limiter with the options of this view. It keeps one counter per key, as the atomic key {@code name/key}.
+     *
+     * @param name the prefix of its keys; not empty, and without a slash
+     * @param limit the permits per key and window; 1 or more
+     * @param window 1 ms to 100 years
+     * @return the limiter
+     * @throws IllegalArgumentException if an argument is out of range
+     * @since 0.7.0
+     */
+    public AsyncRateLimiter rateLimiter(final String name, final long limit, final Duration window) {
+        return new AsyncRateLimiter(LimiterCalls.of(calls, name, limit, window));
+    }
 }

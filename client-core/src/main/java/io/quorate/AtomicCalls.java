@@ -19,6 +19,7 @@ import io.quorate.quorum.internal.atomic.Lineage;
 import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.transport.AtomicStates;
+import io.quorate.transport.internal.fields.SpaceShare;
 import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
@@ -65,8 +66,8 @@ record AtomicCalls(
         WAIT
     }
 
-    private static final Duration SHORTEST_TTL = Duration.ofMillis(1);
-    private static final Duration LONGEST_TTL = Duration.ofDays(36_500);
+    static final Duration SHORTEST_TTL = Duration.ofMillis(1);
+    static final Duration LONGEST_TTL = Duration.ofDays(36_500);
     private static final long YEAR_3000_S = 32_503_680_000L;
     /** What decoding puts in the place of malformed bytes. */
     private static final int REPLACEMENT = 0xFFFD;
@@ -246,15 +247,26 @@ record AtomicCalls(
             final byte[] key, final byte @Nullable [] value, final Change change, final Function<Verdict, T> reader) {
         final ManagedFuture<T> future = new ManagedFuture<>(calls, options.executor());
         final boolean isForCache = purpose == Purpose.CACHE && value != null && change.kind() != Change.Kind.RELEASING;
-        final Caller<T> caller = isForCache ? new CacheCaller<>(future, reader) : new Caller<>(future, reader);
+        final Caller<T> caller =
+                isForCache ? new ShareCaller<>(SpaceShare.CACHE, future, reader) : new Caller<>(future, reader);
+        return begin(key, value, change, caller);
+    }
 
+    /** For a rate limiter, whose future may turn an error into a result. */
+    <T> CallFuture<T> takePermits(
+            final byte[] key, final Change change, final ManagedFuture<T> future, final Function<Verdict, T> reader) {
+        return begin(key, null, change, new ShareCaller<>(SpaceShare.LIMITER, future, reader));
+    }
+
+    private <T> CallFuture<T> begin(
+            final byte[] key, final byte @Nullable [] value, final Change change, final Caller<T> caller) {
         final AtomicCall first = engine().change(key, value, change, timeoutNs(), caller);
         caller.call = caller.admissionState() == WaitingCaller.AdmissionState.DEFERRED
                 ? calls.gate().retry(caller, first.bytes(), timeoutNs(), leftNs -> engine().change(
                                 key, value, change, leftNs, caller))
                 : first;
-        future.onAbort(caller);
-        return future;
+        caller.future.onAbort(caller);
+        return caller.future;
     }
 
     /** Ends a future with its operation. To run it cancels the operation. */
@@ -299,14 +311,17 @@ record AtomicCalls(
     }
 
     /** A class, since a field would make every call larger. */
-    private final class CacheCaller<T> extends Caller<T> {
-        CacheCaller(final ManagedFuture<T> future, final Function<Verdict, T> reader) {
+    private final class ShareCaller<T> extends Caller<T> {
+        private final SpaceShare share;
+
+        ShareCaller(final SpaceShare share, final ManagedFuture<T> future, final Function<Verdict, T> reader) {
             super(future, reader);
+            this.share = share;
         }
 
         @Override
-        public boolean isForCache() {
-            return true;
+        public SpaceShare share() {
+            return share;
         }
     }
 

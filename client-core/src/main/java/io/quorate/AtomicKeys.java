@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * AtomicKeys keys = client.atomic();
  * boolean isMine = keys.putIfAbsent("name/ada", "user-17").applied();
  * keys.withTtl(Duration.ofMinutes(30)).put("session/4711", "user-17");
- * long calls = keys.withInitialTtl(Duration.ofMinutes(1)).increment("calls/ada", 1).value().number();
+ * boolean mayCall = keys.rateLimiter("calls", 100, Duration.ofMinutes(1)).tryAcquire("ada").allowed();
  * }</pre>
  *
  * <p><b>Guarantee.</b> Every operation is linearizable, whatever the client's quorums and consistency level are. It
@@ -643,6 +643,20 @@ public final class AtomicKeys {
      */
     public <V> AtomicMap<V> map(final String name, final Codec<V> codec) {
         return new AtomicKeyMap<>(this, new MapFormat<>(name, codec));
+    }
+
+    /**
+     * Returns a rate limiter with the options of this view. It keeps one counter per key, as the atomic key {@code name/key}.
+     *
+     * @param name the prefix of its keys; not empty, and without a slash
+     * @param limit the permits per key and window; 1 or more
+     * @param window 1 ms to 100 years
+     * @return the limiter
+     * @throws IllegalArgumentException if an argument is out of range
+     * @since 0.7.0
+     */
+    public RateLimiter rateLimiter(final String name, final long limit, final Duration window) {
+        return new RateLimiter(LimiterCalls.of(settings, name, limit, window));
     }
 
     /** For what only a map does. */

@@ -22,7 +22,8 @@ class ApiParityTest {
             Set.of("async", "atomic", "callbacks", "close", "explain", "metrics", "nodes", "replication", "ringHealth");
 
     @ParameterizedTest
-    @ValueSource(classes = {QuorateClient.class, AtomicKeys.class, QuorateMap.class, AtomicMap.class})
+    @ValueSource(
+            classes = {QuorateClient.class, AtomicKeys.class, QuorateMap.class, AtomicMap.class, RateLimiter.class})
     void shouldHaveTheSameMethodsWhenCallsReturnFutures(final Class<?> blocking) throws ClassNotFoundException {
         assertEquals(methodsOf(blocking), methodsOf(Class.forName("io.quorate.Async" + blocking.getSimpleName())));
     }

@@ -10,7 +10,21 @@ public enum NodeFeature {
     SHORT_SETS(1),
 
     /** It knows {@code ReplicaRequest.FLAG_CACHE}. */
-    CACHE_WRITES(2);
+    CACHE_WRITES(2),
+
+    /**
+     * It lets rivals for an atomic key queue, by {@code ReplicaRequest.QUEUED_PREPARE}.
+     *
+     * @since 0.7.0
+     */
+    TURNS(4),
+
+    /**
+     * It knows {@code ReplicaRequest.FLAG_LIMITER}.
+     *
+     * @since 0.7.0
+     */
+    LIMITER_WRITES(8);
 
     private final long bit;
 

@@ -84,6 +84,17 @@ public interface ReplicaConnection {
     }
 
     /**
+     * Whether it passes on every kind of request to a Quorate node, and lets the node {@linkplain ReplicaRequest#mayBeHeld hold one}
+     * without delaying the others. If not, rivals for an atomic key pause at random instead of queueing.
+     *
+     * @return false by default
+     * @since 0.7.0
+     */
+    default boolean carriesHeldRequests() {
+        return false;
+    }
+
+    /**
      * Whether any bytes have arrived lately. Such a node is busy, not silent.
      *
      * @param periodNs how far to look back, in nanoseconds

@@ -47,6 +47,21 @@ public interface ReplicaRequest {
      */
     byte READ_PAIR = 8;
 
+    /**
+     * A {@link #PREPARE} that the replica holds while another client's round is open. Sent only on a connection that
+     * {@linkplain ReplicaConnection#carriesHeldRequests() carries held requests}. {@code proto/STREAM.md} has its fields.
+     *
+     * @since 0.7.0
+     */
+    byte QUEUED_PREPARE = 9;
+
+    /**
+     * Gives up the place or the turn of a {@link #QUEUED_PREPARE}. It stores nothing.
+     *
+     * @since 0.7.0
+     */
+    byte WITHDRAW = 10;
+
     /** Flag of a store: the value is a tombstone, {@link #valueLength()} is 0. */
     int FLAG_TOMBSTONE = 1;
 
@@ -80,6 +95,20 @@ public interface ReplicaRequest {
      * {@link ReplicaListener#CODE_OVERLOADED}. Not sent if a replica has told its ring without {@link io.quorate.ring.NodeFeature#CACHE_WRITES}.
      */
     int FLAG_CACHE = 1 << 7;
+
+    /**
+     * Flag of a prepare: if others queue for the key, its sender will too. Sent only where a {@link #QUEUED_PREPARE} may be.
+     *
+     * @since 0.7.0
+     */
+    int FLAG_TAKES_TURNS = 1 << 3;
+
+    /**
+     * Like {@link #FLAG_CACHE}, for the counter of a rate limiter, and with {@link io.quorate.ring.NodeFeature#LIMITER_WRITES}.
+     *
+     * @since 0.7.0
+     */
+    int FLAG_LIMITER = 1 << 4;
 
     /**
      * The kind of request.
@@ -192,10 +221,10 @@ public interface ReplicaRequest {
      * Whether a kind of request is for an atomic key.
      *
      * @param kind any kind
-     * @return true for {@link #PREPARE}, {@link #ACCEPT} and {@link #READ_PAIR}
+     * @return true for the kinds from {@link #PREPARE} to {@link #WITHDRAW}
      */
     static boolean isAtomic(final byte kind) {
-        return kind >= PREPARE && kind <= READ_PAIR;
+        return kind >= PREPARE && kind <= WITHDRAW;
     }
 
     /**
@@ -217,5 +246,16 @@ public interface ReplicaRequest {
     static boolean mayWrite(final ReplicaRequest request) {
         final byte kind = request.kind();
         return kind == READ_PAIR ? PrepareCondition.of(request) != null : hasStoreReply(kind);
+    }
+
+    /**
+     * Whether a replica may hold a kind of request back on purpose. The wait then says nothing of its health.
+     *
+     * @param kind the kind of request
+     * @return true for {@link #QUEUED_PREPARE}
+     * @since 0.7.0
+     */
+    static boolean mayBeHeld(final byte kind) {
+        return kind == QUEUED_PREPARE;
     }
 }

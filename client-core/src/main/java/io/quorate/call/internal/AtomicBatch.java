@@ -8,6 +8,7 @@ import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Verdict;
+import io.quorate.transport.internal.fields.SpaceShare;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -103,8 +104,8 @@ public final class AtomicBatch<T, R> extends Batch<T, R> {
         }
 
         @Override
-        public boolean isForCache() {
-            return action.content() == Content.CACHE;
+        public @Nullable SpaceShare share() {
+            return action.content() == Content.CACHE ? SpaceShare.CACHE : null;
         }
 
         @Override

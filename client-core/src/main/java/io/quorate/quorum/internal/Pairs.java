@@ -8,6 +8,7 @@ import io.quorate.transport.AtomicStates;
 import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.fields.TurnFields;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import io.quorate.version.Versions;
@@ -26,6 +27,7 @@ final class Pairs {
     private final Column promises = new Column();
     private final Column states = new Column();
     private final long[] clocksMs = new long[OperationLimits.MAX_REPLICAS];
+    private final QueueAnswers queues = new QueueAnswers();
     private byte kind;
     private boolean isConditional;
     private long timestamp;
@@ -54,6 +56,8 @@ final class Pairs {
 
     /** Whether the proposer has another way if replicas refuse this phase. */
     boolean hasFallback;
+
+    boolean isShortSet;
 
     /** Whether a majority has answered without a win, so that the others have until {@link #waitUntilNs}. */
     boolean isWaiting;
@@ -92,7 +96,7 @@ final class Pairs {
     void begin(final byte newKind, final Version version, final long wallMs, final long nowNs) {
         kind = newKind;
         timestamp = version.timestamp();
-        writerId = version.writerId();
+        writerId = isQueued() ? TurnFields.ballotOf(version.writerId()) : version.writerId();
         isConditional = kind == ReplicaRequest.READ_PAIR && PrepareCondition.in(timestamp, writerId) != null;
         ownMs = wallMs;
         askedNs = nowNs;
@@ -100,6 +104,7 @@ final class Pairs {
         isGranted = false;
         isFoundChosen = false;
         hasFallback = false;
+        isShortSet = false;
 
         mayBeStored = kind != ReplicaRequest.ACCEPT;
         fate = null;
@@ -153,11 +158,19 @@ final class Pairs {
         return kind;
     }
 
-    long askedNs() {
-        return askedNs;
+    private boolean isQueued() {
+        return kind == ReplicaRequest.QUEUED_PREPARE;
+    }
+
+    /** How long the phase has taken, without the time for which replicas have held it. */
+    long elapsedNs(final long nowNs) {
+        return isQueued() ? queues.roundTripNs() : nowNs - askedNs;
     }
 
     void clear() {
+        if (isQueued()) {
+            queues.clear();
+        }
         answeredMask = 0;
         grantedMask = 0;
         readMask = 0;
@@ -166,11 +179,17 @@ final class Pairs {
         isGranted = false;
     }
 
-    void add(final int replica, final ReplicaReply reply) {
+    void add(final int replica, final ReplicaReply reply, final long nowNs) {
         final boolean isAbsent = reply.previous() <= ReplicaReply.ABSENT;
         grantedMask &= ~(1 << replica);
         readMask &= ~(1 << replica);
-        promises.set(replica, reply.timestamp(), reply.writerId());
+        if (!isQueued()) {
+            promises.set(replica, reply.timestamp(), reply.writerId());
+        } else if (queues.add(replica, reply, askedNs, nowNs)) {
+            promises.set(replica, timestamp, writerId);
+        } else {
+            promises.set(replica, reply.timestamp(), TurnFields.TURNED_AWAY);
+        }
         states.set(replica, isAbsent ? 0 : reply.previousTimestamp(), isAbsent ? 0 : reply.previousWriterId());
         grantedMask |= mayWrite() && grants(replica) ? 1 << replica : 0;
         if (isConditional && promises.compare(replica, timestamp, writerId) == 0) {
@@ -225,17 +244,26 @@ final class Pairs {
 
     /** Bit mask of the replicas that have a version later than any ballot that this client can make. */
     private int ahead() {
-        long slowestMs = Long.MAX_VALUE;
-        for (int rest = answeredMask; rest != 0; rest &= rest - 1) {
-            slowestMs = Math.min(slowestMs, clocksMs[Integer.numberOfTrailingZeros(rest)]);
-        }
-        final long latestMs = Clocks.followFromMs(ownMs, slowestMs) + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
+        final long latestMs = latestBallotMs();
         int ahead = 0;
         for (int rest = answeredMask; rest != 0; rest &= rest - 1) {
             final int replica = Integer.lowestOneBit(rest);
             ahead |= HybridLogicalClock.wallMsOf(highestTimestamp(replica)) > latestMs ? replica : 0;
         }
         return ahead;
+    }
+
+    private long latestBallotMs() {
+        long slowestMs = Long.MAX_VALUE;
+        for (int rest = answeredMask; rest != 0; rest &= rest - 1) {
+            slowestMs = Math.min(slowestMs, clocksMs[Integer.numberOfTrailingZeros(rest)]);
+        }
+        return Clocks.followFromMs(ownMs, slowestMs) + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
+    }
+
+    private long outbidTimestamp() {
+        final long highest = isGranted ? 0 : highestTimestamp(answeredMask & ~ahead());
+        return isQueued() ? queues.lastTimestamp(highest, answeredMask, latestBallotMs()) : highest;
     }
 
     /** The highest timestamp of a promise or state among some replicas that have answered. */
@@ -261,13 +289,17 @@ final class Pairs {
                 promise,
                 !isFoundChosen
                         && states.compare(states.highest(answeredMask), promise.timestamp(), promise.writerId()) < 0,
-                isGranted ? 0 : highestTimestamp(answeredMask & ~ahead()),
+                outbidTimestamp(),
                 purgedUpTo,
-                hasFallback ? new Clocks(NO_CLOCKS, askedNs, nowNs) : clocks(nowNs),
-                fate);
+                isShortSet ? new Clocks(NO_CLOCKS, askedNs, nowNs) : clocks(nowNs),
+                fate,
+                (byte) (isQueued() ? queues.marks() : 0));
     }
 
     private Clocks clocks(final long nowNs) {
+        if (isQueued()) {
+            return queues.clocks(clocksMs, answeredMask, nowNs);
+        }
         final long[] clocks = new long[Integer.bitCount(answeredMask)];
         int count = 0;
         for (int rest = answeredMask; rest != 0; rest &= rest - 1) {

@@ -3,6 +3,7 @@ package io.quorate.quorum.internal;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.fields.SpaceShare;
 import io.quorate.version.Version;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -51,12 +52,14 @@ public final class PhaseMachine implements QuorumMachine {
     }
 
     /**
-     * Makes a refusal end the phase soon, although a silent replica might yet save it.
+     * Takes the flags of a phase. If they invite a refusal, one ends the phase soon, although a silent replica might yet save it.
      *
-     * @param op a phase that was prepared
+     * @param op the operation
+     * @param flags those of its request
      */
-    public static void allowFallback(final OperationState op) {
-        pairsOf(op).hasFallback = true;
+    public static void noteFlags(final OperationState op, final int flags) {
+        pairsOf(op).isShortSet = (flags & ReplicaRequest.FLAG_UNPREPARED) != 0;
+        pairsOf(op).hasFallback = pairsOf(op).isShortSet || SpaceShare.of(flags) != null;
     }
 
     /**
@@ -134,7 +137,7 @@ public final class PhaseMachine implements QuorumMachine {
 
     private static void count(final OperationState op, final int replica, final ReplicaReply reply) {
         final Pairs pairs = pairsOf(op);
-        pairs.add(replica, reply);
+        pairs.add(replica, reply, op.nowNs());
         op.write.nodeWallMs = Math.max(op.write.nodeWallMs, reply.nodeWallMs());
         final int state = Math.max(reply.previous(), ReplicaReply.ABSENT);
         final long timestamp = reply.previousTimestamp();
@@ -206,7 +209,7 @@ public final class PhaseMachine implements QuorumMachine {
      * only as long again as the phase has taken, and at least a median reply time.
      */
     private static boolean isWorthWaiting(final OperationState op, final Effects out) {
-        return waits(op, Math.max(op.medianReplyNs, op.nowNs() - pairsOf(op).askedNs()), out);
+        return waits(op, Math.max(op.medianReplyNs, pairsOf(op).elapsedNs(op.nowNs())), out);
     }
 
     /** A phase waits once, for as long as it has first asked. */

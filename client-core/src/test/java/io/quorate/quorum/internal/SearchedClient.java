@@ -253,6 +253,16 @@ final class SearchedClient {
         }
 
         @Override
+        public void send(final Phase beside, final long deadlineNs) {
+            throw new AssertionError("there is no queue to withdraw from");
+        }
+
+        @Override
+        public boolean hasQueue() {
+            return false;
+        }
+
+        @Override
         public boolean hadValue() {
             return false;
         }

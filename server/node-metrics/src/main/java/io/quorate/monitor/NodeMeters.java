@@ -26,7 +26,17 @@ import org.jspecify.annotations.Nullable;
 final class NodeMeters implements MeterBinder, AutoCloseable {
     /** By the constants of {@link io.quorate.transport.ReplicaRequest}. */
     private static final String[] KINDS = {
-        "other", "read", "read_version", "store", "repair", "ring_state", "prepare", "accept", "read_pair"
+        "other",
+        "read",
+        "read_version",
+        "store",
+        "repair",
+        "ring_state",
+        "prepare",
+        "accept",
+        "read_pair",
+        "queued_prepare",
+        "withdraw"
     };
     /** By {@link #outcome}. */
     private static final String[] OUTCOMES = {"answered", "refused", "overloaded", "stale_epoch", "maybe_applied"};

@@ -9,6 +9,8 @@ import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.fields.TurnFields;
+import io.quorate.version.Version;
 import io.quorate.version.Versions;
 import java.lang.invoke.VarHandle;
 import java.util.function.Consumer;
@@ -45,6 +47,7 @@ final class AtomicExchange implements ReplySink {
     private final byte[] key;
     private final long keyHash;
     private final boolean isShortSet;
+    private final boolean isTombstone;
     private final NodeRequest step;
     private final NodeReply stepReply;
     private byte kind;
@@ -60,9 +63,13 @@ final class AtomicExchange implements ReplySink {
     private InFlight.@Nullable Group writing;
 
     /** Empty for a promise or a tombstone. */
-    private byte[] written = NO_VALUE;
+    private final byte[] written;
 
-    private AtomicExchange(
+    /** Null unless the key has a queue. */
+    private @Nullable TurnRequest turn;
+
+    /** Copies what it needs of a request that the node has checked. */
+    AtomicExchange(
             final StorageEngine engine,
             final BallotFloor floor,
             final DueRecords due,
@@ -76,62 +83,80 @@ final class AtomicExchange implements ReplySink {
         this.answer = answer;
         this.step = answer.atomicStep().request();
         this.stepReply = answer.atomicStep().reply();
-        this.kind = request.kind();
+        final boolean isQueued = request.kind() == ReplicaRequest.QUEUED_PREPARE;
+        this.kind = isQueued ? ReplicaRequest.PREPARE : request.kind();
         this.timestamp = request.timestamp();
-        this.writerId = request.writerId();
+        this.writerId = isQueued ? TurnFields.ballotOf(request.writerId()) : request.writerId();
         this.condition = PrepareCondition.of(request);
         this.key = new byte[request.keyLength()];
         request.bytes().get(request.keyOffset(), key);
         this.keyHash = BallotFloor.hashOf(key);
         this.isShortSet = (request.flags() & ReplicaRequest.FLAG_UNPREPARED) != 0;
+        this.isTombstone = kind != ReplicaRequest.ACCEPT || (request.flags() & ReplicaRequest.FLAG_TOMBSTONE) != 0;
         this.purgeCount = floor.purgeCount(keyHash);
-    }
-
-    /** Answers a request that the node has checked. */
-    static void serve(
-            final StorageEngine engine,
-            final BallotFloor floor,
-            final DueRecords due,
-            final ContestedKeys contested,
-            final ReplicaRequest request,
-            final NodeReply answer) {
-        final AtomicExchange exchange = new AtomicExchange(engine, floor, due, contested, request, answer);
-        if (request.kind() == ReplicaRequest.READ_PAIR) {
-            exchange.read(ReplicaRequest.READ, AtomicNames.stateOf(exchange.key));
-        } else if (request.kind() == ReplicaRequest.PREPARE) {
-            exchange.promise();
-        } else {
-            final byte[] state = new byte[request.valueLength()];
-            if (state.length > 0) {
-                request.bytes().get(request.valueOffset(), state);
-            }
-            if (exchange.isShortSet
-                    && contested.refuses(exchange.keyHash, exchange.isOrderedSet(state), floor.wallMs())) {
-                answer.fail(
-                        ReplicaListener.REFUSED,
-                        ReplicaListener.CODE_UNSUPPORTED,
-                        "others use the key, so a set must take its turn");
-                return;
-            }
-            exchange.store(AtomicNames.stateOf(exchange.key), request.flags(), state);
+        this.written = request.valueLength() == 0 ? NO_VALUE : new byte[request.valueLength()];
+        if (written.length > 0) {
+            request.bytes().get(request.valueOffset(), written);
         }
     }
 
+    byte[] key() {
+        return key;
+    }
+
+    long keyHash() {
+        return keyHash;
+    }
+
+    void start() {
+        if (kind == ReplicaRequest.READ_PAIR) {
+            readState();
+        } else if (kind == ReplicaRequest.PREPARE) {
+            promise();
+        } else if (isShortSet && contested.refuses(keyHash, isOrderedSet(written), floor.wallMs())) {
+            fail(
+                    ReplicaListener.REFUSED,
+                    ReplicaListener.CODE_UNSUPPORTED,
+                    "others use the key, so a set must take its turn");
+        } else {
+            store(AtomicNames.stateOf(key));
+        }
+    }
+
+    /** Its end goes through the queue, also after a fault. */
+    void startFor(final TurnRequest request) {
+        turn = request;
+        try {
+            start();
+        } catch (final Throwable e) {
+            onFault(e);
+        }
+    }
+
+    /** For a conditional prepare that must not promise. */
+    void startAsRead() {
+        hasCheckedCondition = true;
+        start();
+    }
+
+    private void readState() {
+        read(ReplicaRequest.READ, AtomicNames.stateOf(key));
+    }
+
     private void promise() {
-        store(AtomicNames.promiseOf(key), ReplicaRequest.FLAG_TOMBSTONE, NO_VALUE);
+        store(AtomicNames.promiseOf(key));
     }
 
     private long storedWriterId() {
         return condition == null ? writerId : PrepareCondition.removeFrom(writerId);
     }
 
-    private void store(final byte[] name, final int flags, final byte[] value) {
-        written = value;
+    private void store(final byte[] name) {
         step.begin(ReplicaRequest.STORE)
-                .flags((flags & ReplicaRequest.FLAG_TOMBSTONE)
+                .flags((isTombstone ? ReplicaRequest.FLAG_TOMBSTONE : 0)
                         | (inspectsReplaced() ? ReplicaRequest.FLAG_WANT_PREVIOUS : 0))
                 .version(timestamp, storedWriterId())
-                .keyAndValue(name, value);
+                .keyAndValue(name, written);
 
         write(Reserve.NONE);
     }
@@ -208,7 +233,12 @@ final class AtomicExchange implements ReplySink {
     @Override
     public void onReply(final NodeReply reply) {
         try {
+            // A store that was put off or repeated has lost its place in the engine's order.
+            final boolean hasKeptItsPlace = !isOldWrite && reply.reserve() == Reserve.NONE;
             endWrite(true);
+            if (turn != null && !isSecondStep) {
+                turn.onStored(reply);
+            }
             if (condition != null && !isSecondStep && startsOver(condition, reply)) {
                 return;
             }
@@ -221,11 +251,27 @@ final class AtomicExchange implements ReplySink {
                 final boolean hasPromised = condition != null && kind == ReplicaRequest.PREPARE;
                 answer.setHeld(ReplicaReply.STORED, reply.timestamp(), hasPromised ? writerId : reply.writerId());
             }
+            final var promise = turn == null || !hasKeptItsPlace ? null : turn.promiseAfterStore();
             if (wasSecondStep) {
                 finish();
+            } else if (promise != null) {
+                final var unused = promise.thenAccept(this::onPromiseAfterStore);
             } else {
                 readTwin();
             }
+        } catch (final Throwable e) {
+            onFault(e);
+        }
+    }
+
+    private void onPromiseAfterStore(final @Nullable Version promise) {
+        try {
+            if (promise == null) {
+                readTwin();
+                return;
+            }
+            answer.setHeld(ReplicaReply.STORED, promise.timestamp(), promise.writerId());
+            finish();
         } catch (final Throwable e) {
             onFault(e);
         }
@@ -246,7 +292,7 @@ final class AtomicExchange implements ReplySink {
         } else if (kind == ReplicaRequest.PREPARE
                 && (reply.timestamp() != timestamp || reply.writerId() != storedWriterId())) {
             kind = ReplicaRequest.READ_PAIR;
-            read(ReplicaRequest.READ, AtomicNames.stateOf(key));
+            readState();
             return true;
         }
         return false;
@@ -255,15 +301,14 @@ final class AtomicExchange implements ReplySink {
     private void onFault(final Throwable fault) {
         LOG.error("the storage engine failed on a request of kind {}", kind, fault);
         endWrite(true);
-        answer.fail(
-                ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the storage engine failed: " + fault);
+        fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the storage engine failed: " + fault);
     }
 
     private void readTwin() {
         // The write must be visible to other threads before the key's other record (state or promise) is read.
         VarHandle.fullFence();
         if (kind == ReplicaRequest.PREPARE) {
-            read(ReplicaRequest.READ, AtomicNames.stateOf(key));
+            readState();
         } else {
             read(ReplicaRequest.READ_VERSION, AtomicNames.promiseOf(key));
         }
@@ -298,15 +343,15 @@ final class AtomicExchange implements ReplySink {
             purgeCount = floor.purgeCount(keyHash);
             isSecondStep = false;
             answer.clear();
-            read(ReplicaRequest.READ, AtomicNames.stateOf(key));
+            readState();
         } else if (hasEndedRound()) {
             answer.setHeld(ReplicaReply.STORED, answer.timestamp(), answer.writerId() | AtomicStates.KEPT_BASE_MARK);
-            answer.complete();
+            complete();
         } else {
             if (kind != ReplicaRequest.READ_PAIR && !isOrderedSet(written)) {
                 mindUnpromisedState();
             }
-            answer.complete();
+            complete();
         }
     }
 
@@ -365,10 +410,8 @@ final class AtomicExchange implements ReplySink {
 
     /** Rejects a ballot that is too old. The floor stands in for all purged promises, so the reply looks like a higher promise. */
     private void answerTooOld() {
-        answer.clear();
-        answer.setHeld(ReplicaReply.STORED, floor.youngTimestampAbove(timestamp), -1);
-        answer.setPrevious(ReplicaReply.ABSENT, 0, 0);
-        answer.complete();
+        answer.setOnlyPromise(floor.youngTimestampAbove(timestamp), -1);
+        complete();
     }
 
     /** The state of a short set that comes without its flag is the write-back of a get, which has no other way to end. */
@@ -384,13 +427,29 @@ final class AtomicExchange implements ReplySink {
             AtomicReserve.choose(
                     engine, key, kind == ReplicaRequest.PREPARE ? null : written, isNewValue(), reserve -> {
                         if (reserve == Reserve.NONE) {
-                            answer.fail(fate, code, detail);
+                            fail(fate, code, detail);
                         } else {
                             write(reserve);
                         }
                     });
             return;
         }
-        answer.fail(isSecondStep && kind == ReplicaRequest.ACCEPT ? ReplicaListener.MAYBE_APPLIED : fate, code, detail);
+        fail(isSecondStep && kind == ReplicaRequest.ACCEPT ? ReplicaListener.MAYBE_APPLIED : fate, code, detail);
+    }
+
+    private void complete() {
+        if (turn == null) {
+            answer.complete();
+        } else {
+            turn.complete();
+        }
+    }
+
+    private void fail(final int fate, final int code, final @Nullable String detail) {
+        if (turn == null) {
+            answer.fail(fate, code, detail);
+        } else {
+            turn.fail(fate, code, detail);
+        }
     }
 }

@@ -245,6 +245,22 @@ public final class NodeReply extends ReplyFields implements Refusals {
         clearValue();
     }
 
+    /** The answer to an atomic request that has touched no record. */
+    void setOnlyPromise(final long promiseTimestamp, final long promiseWriterId) {
+        clear();
+        setHeld(STORED, promiseTimestamp, promiseWriterId);
+        setPrevious(ABSENT, 0, 0);
+    }
+
+    void completeWithPromise(final long promiseTimestamp, final long promiseWriterId) {
+        setOnlyPromise(promiseTimestamp, promiseWriterId);
+        complete();
+    }
+
+    void excludeFromTiming(final long heldNs) {
+        startedNs += heldNs;
+    }
+
     private void clearValue() {
         wrapValue(frame == null ? buffer : bytes(), 0, 0);
     }
@@ -259,7 +275,8 @@ public final class NodeReply extends ReplyFields implements Refusals {
     @Nullable
     NodeFrame openFrame() {
         final NodeFrame current = frame;
-        return current != null && current.isOpenOnThisThread() ? current : null;
+        // A held request is answered amid a later frame, whose clock is from before its hold has ended.
+        return current != null && !ReplicaRequest.mayBeHeld(kind) && current.isOpenOnThisThread() ? current : null;
     }
 
     /** An engine that may answer later would find the place taken by another answer. */

@@ -121,6 +121,17 @@ public interface StorageEngine extends AutoCloseable {
     default void beginFrame() {}
 
     /**
+     * Whether stores wait for a disk, and take effect in the order of their calls: a read that follows the answer to one store finds every
+     * successful store whose call had returned before that one began. Rivals for an atomic key then need one sync per turn, not two.
+     *
+     * @return false by default
+     * @since 0.7.0
+     */
+    default boolean syncsInOrder() {
+        return false;
+    }
+
+    /**
      * Ends what {@link #beginFrame} has begun on the calling thread, even if no request came or one has failed. Must
      * not block or throw.
      */

@@ -15,6 +15,7 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.RequestValidator;
+import io.quorate.transport.internal.fields.SpaceShare;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -59,6 +60,8 @@ public final class StorageNode implements AutoCloseable {
     private final NodeRing ring;
     private final LocalStore store;
     private final ContestedKeys contested = new ContestedKeys();
+    private final HeldRequests held;
+    private final KeyQueues queues;
     private volatile @Nullable AnswerListener listener;
     private volatile @Nullable PeerProtocol sync;
     private volatile @Nullable String whyNoAtomicKeys;
@@ -83,6 +86,8 @@ public final class StorageNode implements AutoCloseable {
         this.validator = validatorWith(wallClock);
         this.ring = new NodeRing(config, engine.facts(), env.wallMs());
         this.store = new LocalStore(config, engine, env, this::writeUnchecked);
+        this.held = new HeldRequests(env);
+        this.queues = new KeyQueues(held, engine.syncsInOrder());
     }
 
     /**
@@ -122,8 +127,11 @@ public final class StorageNode implements AutoCloseable {
                     }
                 }
                 case ReplicaRequest.STORE, ReplicaRequest.REPAIR -> handleStore(request, reply, current);
-                case ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT, ReplicaRequest.READ_PAIR ->
-                    handleAtomic(request, reply, current);
+                case ReplicaRequest.PREPARE,
+                        ReplicaRequest.ACCEPT,
+                        ReplicaRequest.READ_PAIR,
+                        ReplicaRequest.QUEUED_PREPARE,
+                        ReplicaRequest.WITHDRAW -> handleAtomic(request, reply, current);
                 case ReplicaRequest.RING_STATE -> {
                     reply.setHeld(ReplicaReply.VALUE, 0, 0);
                     final ByteBuffer encoded = current.encodedFor(request.flags(), this::space, features());
@@ -140,16 +148,19 @@ public final class StorageNode implements AutoCloseable {
     }
 
     private long features() {
-        return NodeFeature.CACHE_WRITES.bit() | (takesShortSets ? NodeFeature.SHORT_SETS.bit() : 0);
+        return NodeFeature.CACHE_WRITES.bit()
+                | NodeFeature.LIMITER_WRITES.bit()
+                | (held.isOn() ? NodeFeature.TURNS.bit() : 0)
+                | (takesShortSets ? NodeFeature.SHORT_SETS.bit() : 0);
     }
 
     /** A refusal, not an overload: it must cause no retry, and say nothing of the node's health. */
-    private boolean admitsCache(final ReplicaRequest request, final NodeReply reply) {
-        if ((request.flags() & ReplicaRequest.FLAG_CACHE) == 0
-                || NodeSpace.takesCacheWrites(engine.usedBytes(), engine.allowedBytes())) {
+    private boolean admitsShare(final ReplicaRequest request, final NodeReply reply) {
+        final SpaceShare share = SpaceShare.of(request.flags());
+        if (share == null || share.hasSpace(engine.usedBytes(), engine.allowedBytes())) {
             return true;
         }
-        reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_OVERLOADED, space().cacheRefusal());
+        reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_OVERLOADED, share.refusal(space()));
         return false;
     }
 
@@ -192,15 +203,19 @@ public final class StorageNode implements AutoCloseable {
         final NodeFrame frame = reply.openFrame();
         final RequestValidator checks = frame == null ? validator : frame.validator();
         // Every atomic request includes a read. So it is not admitted as a write, which a joining node would accept.
-        if (!checks.admitsAtomic(request, reply, current.epoch, flags | ReplicaRequest.FLAG_CACHE)
+        if (!checks.admitsAtomic(
+                        request, reply, current.epoch, flags | SpaceShare.FLAGS | ReplicaRequest.FLAG_TAKES_TURNS)
                 || !current.admits(request, reply, false)
-                || !admitsCache(request, reply)
+                || !admitsShare(request, reply)
                 || (ReplicaRequest.mayWrite(request) && !store.clocks().admits(request, reply))) {
             return;
         }
         final String refusal = hasClusterAtomicKeys ? whyNoAtomicKeys : ATOMIC_KEYS_ARE_OFF;
         if (refusal == null) {
-            AtomicExchange.serve(engine, store.ballots(), store.due(), contested, request, reply);
+            queues.serve(
+                    request,
+                    new AtomicExchange(engine, store.ballots(), store.due(), contested, request, reply),
+                    reply);
         } else {
             reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_UNSUPPORTED, refusal);
         }
@@ -222,6 +237,27 @@ public final class StorageNode implements AutoCloseable {
      */
     public void refuseShortSets() {
         takesShortSets = false;
+    }
+
+    /**
+     * Lets the node hold requests back, so that rivals for an atomic key can queue. Its server calls this. Their answers then come on the
+     * timer's thread, or on one that handles another request.
+     *
+     * @param timer runs until {@link #releaseHeldRequests}
+     * @since 0.7.0
+     */
+    public void holdRequests(final NodeTimer timer) {
+        held.use(Objects.requireNonNull(timer, "timer"));
+    }
+
+    /**
+     * Answers all held requests, and holds no more. A server calls this when it stops.
+     *
+     * @since 0.7.0
+     */
+    public void releaseHeldRequests() {
+        held.use(null);
+        queues.release();
     }
 
     /**
@@ -459,6 +495,8 @@ public final class StorageNode implements AutoCloseable {
                         "seconds",
                         "For how long the node refuses all atomic writes, because its clock was set back; else 0.",
                         () -> floorLeadMs() / 1e3),
+                NodeMeter.gauge(
+                        "quorate.node.held", null, "Requests that the node holds back on purpose.", held::count),
                 NodeMeter.counter(
                         "quorate.node.pulled.writes",
                         "Writes that the node lacked and has pulled: in repairs, rebuilds and changes of members.",
@@ -483,6 +521,7 @@ public final class StorageNode implements AutoCloseable {
     @Override
     public void close() {
         store.markClosed();
+        releaseHeldRequests();
         final PeerProtocol current = sync;
         if (current != null) {
             current.close();

@@ -143,6 +143,11 @@ final class RocksEngine implements StorageEngine {
     }
 
     @Override
+    public boolean syncsInOrder() {
+        return true;
+    }
+
+    @Override
     public void read(final ReplicaRequest request, final NodeReply reply) {
         if (committer.isFailed() || !users.enter()) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, "the store is closed");

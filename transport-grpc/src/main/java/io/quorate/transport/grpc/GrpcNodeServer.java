@@ -90,6 +90,7 @@ public final class GrpcNodeServer implements AutoCloseable {
 
     private static final long KILL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
+    private final StorageNode node;
     private final Server server;
     private final DirectServer direct;
     private final TransportThreads threads;
@@ -108,6 +109,7 @@ public final class GrpcNodeServer implements AutoCloseable {
     }
 
     private GrpcNodeServer(
+            final StorageNode node,
             final Server server,
             final DirectServer direct,
             final TransportThreads threads,
@@ -118,6 +120,7 @@ public final class GrpcNodeServer implements AutoCloseable {
             final @Nullable GrpcCredentials credentials,
             final @Nullable Access access,
             final long stopTimeoutNs) {
+        this.node = node;
         this.server = server;
         this.direct = direct;
         this.threads = threads;
@@ -205,9 +208,11 @@ public final class GrpcNodeServer implements AutoCloseable {
             builder.addTransportFilter(interceptor).intercept(interceptor);
         }
         final Server server = builder.build();
+        node.holdRequests(loops::after);
         try {
             server.start();
         } catch (final IOException e) {
+            node.releaseHeldRequests();
             scans.close();
             close(credentials, access);
             threads.shutdown(KILL_TIMEOUT_NS);
@@ -216,6 +221,7 @@ public final class GrpcNodeServer implements AutoCloseable {
         }
         loops.trimRegularly();
         final GrpcNodeServer started = new GrpcNodeServer(
+                node,
                 server,
                 direct,
                 threads,
@@ -318,6 +324,7 @@ public final class GrpcNodeServer implements AutoCloseable {
     public boolean stop(final Duration grace) {
         if (!stopping.getAndSet(true)) {
             health.enterTerminalState();
+            node.releaseHeldRequests();
         }
         server.shutdown();
         direct.stop();

@@ -354,6 +354,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         final NodeConfig nodeConfig = nodeConfig(self);
         final StorageNode storage = new StorageNode(nodeConfig, config.engines().open(nodeConfig, env), env);
         sweep.admit(storage);
+        storage.holdRequests(scheduler::after);
         return storage;
     }
 

@@ -65,7 +65,7 @@ final class InProcessConnection implements ReplicaConnection {
             if (tracked.count() >= maxInFlight) {
                 return BACK_PRESSURED;
             }
-            return current.port.isPlain() && !stack.isFull()
+            return current.port.isPlain() && !stack.isFull() && !ReplicaRequest.mayBeHeld(request.kind())
                     ? sendDirect(stack, current, correlationId, request, deadlineNs)
                     : sendQueued(current, correlationId, request, deadlineNs);
         } finally {
@@ -118,6 +118,11 @@ final class InProcessConnection implements ReplicaConnection {
     public boolean mayHaveDuplicated() {
         final NodePort port = transport.cluster().port(node.address());
         return port == null || port.hasDuplicated();
+    }
+
+    @Override
+    public boolean carriesHeldRequests() {
+        return true;
     }
 
     @Override

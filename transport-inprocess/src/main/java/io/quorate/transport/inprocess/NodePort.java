@@ -2,6 +2,7 @@ package io.quorate.transport.inprocess;
 
 import io.quorate.node.StorageNode;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -211,7 +212,8 @@ final class NodePort {
             return;
         }
         final long delayNs = dice.delayNs(plan, message, FaultDice.DELAY);
-        if (delayNs == 0) {
+        // A held request is answered amid another client's send, whose thread must not run this client's code.
+        if (delayNs == 0 && !ReplicaRequest.mayBeHeld(delivery.request().kind())) {
             arriveBack(delivery);
             return;
         }

@@ -69,6 +69,17 @@ final class Scheduler {
         }
     }
 
+    void after(final long delayNs, final Runnable action) {
+        schedule(
+                new TimedTask() {
+                    @Override
+                    void run() {
+                        action.run();
+                    }
+                },
+                nowNs() + delayNs);
+    }
+
     private void onWake() {
         running = Thread.currentThread();
         try {

@@ -8,6 +8,7 @@ import io.quorate.quorum.internal.OperationLimits;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Proposal;
 import io.quorate.quorum.internal.atomic.Verdict;
+import io.quorate.transport.internal.fields.SpaceShare;
 import org.jspecify.annotations.Nullable;
 
 /** An operation on an atomic key, from its start to its caller's answer. */
@@ -25,8 +26,13 @@ public final class AtomicCall extends Proposal implements Runnable {
             return false;
         }
 
-        /** Whether the call writes the entry of a cache. */
-        default boolean isForCache() {
+        /** Null unless the call writes the entry of a cache, or the counter of a rate limiter. */
+        default @Nullable SpaceShare share() {
+            return null;
+        }
+
+        /** Whether the call removes a waiter of a lease. That takes turns with those who join, although it is urgent. */
+        default boolean leavesLeaseQueue() {
             return false;
         }
 
@@ -106,7 +112,12 @@ public final class AtomicCall extends Proposal implements Runnable {
     }
 
     @Override
-    protected boolean isForCache() {
-        return handler.isForCache();
+    protected @Nullable SpaceShare share() {
+        return handler.share();
+    }
+
+    @Override
+    protected boolean mayQueue() {
+        return super.mayQueue() || handler.leavesLeaseQueue();
     }
 }

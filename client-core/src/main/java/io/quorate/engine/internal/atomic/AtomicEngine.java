@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.atomic;
 
+import io.quorate.engine.internal.limit.Allowances;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
 import io.quorate.engine.internal.operation.OperationAccounting;
@@ -19,8 +20,10 @@ import io.quorate.thread.internal.Ownership;
 import io.quorate.thread.internal.SparePools;
 import io.quorate.time.Env;
 import io.quorate.validation.KeyValuePolicy;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +45,7 @@ public final class AtomicEngine {
     private final GuardedListener listener;
     private final Stamps stamps;
     private final KeyDrivers drivers;
+    private final AtomicReference<@Nullable Allowances> allowances = new AtomicReference<>();
 
     /** {@code onTimeout} is told the timeout of each operation. */
     public AtomicEngine(
@@ -79,6 +83,14 @@ public final class AtomicEngine {
     /** Wraps a change that runs user code, for one operation. */
     public Change guarded(final Change change) {
         return new UserChange(change, drivers);
+    }
+
+    /** What the client's rate limiters know. It is made for the first one. */
+    public Allowances allowances() {
+        if (allowances.get() == null) {
+            allowances.compareAndSet(null, new Allowances(env));
+        }
+        return Objects.requireNonNull(allowances.get());
     }
 
     /**

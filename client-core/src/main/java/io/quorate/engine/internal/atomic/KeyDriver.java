@@ -13,6 +13,7 @@ import io.quorate.quorum.internal.atomic.Proposal;
 import io.quorate.quorum.internal.atomic.Reader;
 import io.quorate.quorum.internal.atomic.StepAborted;
 import io.quorate.quorum.internal.atomic.Verdict;
+import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -166,11 +167,33 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         start(new OpenPhase(phase, deadlineNs, false));
     }
 
+    @Override
+    public void send(final Phase phase, final long deadlineNs) {
+        // As a task of its own: the transport may block, and the machine is amid a step.
+        final byte[] ownKey = key;
+        drivers.mailbox.post(() ->
+                drivers.mailbox.runUserCode(() -> drivers.phases.begin(ownKey, phase, deadlineNs, ignored -> {})));
+    }
+
+    @Override
+    public boolean hasQueue() {
+        return drivers.phases.haveQueues(key);
+    }
+
+    private void setOpenPhase(final @Nullable OpenPhase next) {
+        drivers.heldCount += heldCountOf(next) - heldCountOf(openPhase);
+        openPhase = next;
+    }
+
+    private static int heldCountOf(final @Nullable OpenPhase open) {
+        return open != null && ReplicaRequest.mayBeHeld(open.phase.kind()) ? 1 : 0;
+    }
+
     private void start(final OpenPhase next) {
         endPhase();
 
         drivers.metrics.increment(Counter.ATOMIC_PHASES);
-        openPhase = next;
+        setOpenPhase(next);
         isStarting = true;
         // Read before an eviction can happen, after which the driver may serve another key.
         final byte[] ownKey = key;
@@ -195,7 +218,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
 
     private void onResult(final PhaseResult result) {
         phaseId = Engine.NO_OPERATION;
-        openPhase = null;
+        setOpenPhase(null);
         drivers.learn(result);
         drivers.due(this);
         untaken = result;
@@ -210,7 +233,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     }
 
     private void endPhase() {
-        openPhase = null;
+        setOpenPhase(null);
         untaken = null;
         drivers.phases.cancel(phaseId);
         phaseId = Engine.NO_OPERATION;

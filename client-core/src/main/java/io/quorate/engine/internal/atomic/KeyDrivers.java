@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyDrivers {
 
+    /** So many keys may wait for their turn without keeping other calls in the backlog. */
+    private static final int MAX_HELD = 512;
+
     final Env env;
     final Mailbox mailbox;
     final PhaseStart phases;
@@ -38,6 +41,9 @@ final class KeyDrivers {
 
     /** Scratch space for the clocks of one key's replicas. */
     final long[] clocksMs = new long[RingConfig.MAX_REPLICATION_FACTOR];
+
+    /** How many drivers wait in a queue on the replicas. */
+    int heldCount;
 
     /** Apart, because only writes wait for disks. */
     private final RoundTrip reads = new RoundTrip();
@@ -81,7 +87,7 @@ final class KeyDrivers {
     }
 
     private boolean hasCapacity() {
-        return phases.hasCapacityBeside(busy.size());
+        return phases.hasCapacityBeside(busy.size() - Math.min(heldCount, MAX_HELD));
     }
 
     /**
@@ -179,8 +185,10 @@ final class KeyDrivers {
     void learn(final PhaseResult result) {
         if (result instanceof PhaseResult.Answered answered) {
             final boolean isRead = answered.kind() == ReplicaRequest.READ_PAIR;
-            (isRead ? reads : writes)
-                    .add(answered.clocks().answeredNs() - answered.clocks().askedNs());
+            if (!ReplicaRequest.mayBeHeld(answered.kind())) {
+                (isRead ? reads : writes)
+                        .add(answered.clocks().answeredNs() - answered.clocks().askedNs());
+            }
             if (!isRead && !answered.isWon()) {
                 metrics.increment(Counter.ATOMIC_CONFLICTS);
             }

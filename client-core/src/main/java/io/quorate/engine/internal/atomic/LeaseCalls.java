@@ -180,6 +180,11 @@ final class LeaseCalls {
         }
 
         @Override
+        public boolean leavesLeaseQueue() {
+            return purpose == Purpose.LEAVING;
+        }
+
+        @Override
         public Object lease() {
             return LeaseCalls.this;
         }

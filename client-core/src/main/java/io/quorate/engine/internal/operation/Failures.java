@@ -15,7 +15,7 @@ import io.quorate.error.ValidationException;
 import io.quorate.quorum.internal.Decision;
 import io.quorate.quorum.internal.OperationState;
 import io.quorate.transport.ReplicaListener;
-import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.fields.SpaceShare;
 import io.quorate.validation.KeyText;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
@@ -162,7 +162,7 @@ final class Failures {
         int invalid = -1;
         int unsupported = -1;
         boolean isDenied = false;
-        boolean isCacheFull = false;
+        boolean isShareFull = false;
         int overloaded = 0;
         int failed = 0;
         for (int i = 0; i < facts.replicaCount(); i++) {
@@ -174,7 +174,7 @@ final class Failures {
             if (facts.failures().fate(i) == ReplicaListener.REFUSED) {
                 invalid = code == ReplicaListener.CODE_INVALID || code == ReplicaListener.CODE_TOO_LARGE ? i : invalid;
                 unsupported = code == ReplicaListener.CODE_UNSUPPORTED ? i : unsupported;
-                isCacheFull |= code == ReplicaListener.CODE_OVERLOADED;
+                isShareFull |= code == ReplicaListener.CODE_OVERLOADED;
                 isDenied |=
                         code == ReplicaListener.CODE_UNAUTHENTICATED || code == ReplicaListener.CODE_PERMISSION_DENIED;
             }
@@ -185,8 +185,10 @@ final class Failures {
         if (invalid >= 0) {
             return new ValidationException(what + " was refused" + list(details.answers()), permanent);
         }
-        if (isCacheFull && (facts.request().flags() & ReplicaRequest.FLAG_CACHE) != 0) {
-            return new OverloadedException(what + " found no space for caches" + list(details.answers()), permanent);
+        final SpaceShare share = SpaceShare.of(facts.request().flags());
+        if (isShareFull && share != null) {
+            return new OverloadedException(
+                    what + " found no space for " + share.users() + list(details.answers()), permanent);
         }
         if (unsupported >= 0) {
             return new UnsupportedException(

@@ -31,6 +31,7 @@ import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.fields.TurnFields;
 import io.quorate.version.Version;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -495,6 +496,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     @Override
     public void noteSilence(final int replica) {
+        if (ReplicaRequest.mayBeHeld(request.kind())) {
+            return;
+        }
         for (long rest = sends.expected(); rest != 0; rest &= rest - 1) {
             final int send = Long.numberOfTrailingZeros(rest);
             if (Sends.replicaOf(send) == replica && !sends.isFormer(send)) {
@@ -667,7 +671,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         } else if (sends.isFormer(send) || admitVote(send, reply)) {
             final long replyNs = state.nowNs() - sends.sentNs(send);
             final byte kind = sends.kind(send);
-            accounting.replied(kind, operation, state.isRepeated(replica, kind), replyNs);
+            accounting.replied(kind, operation, state.isRepeated(replica, kind), withoutHold(reply, replyNs));
             count(send, sends.attempt(send), node, replyNs, reply);
         }
     }
@@ -680,13 +684,18 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         return false;
     }
 
+    private long withoutHold(final ReplicaReply reply, final long tookNs) {
+        return request.kind() == ReplicaRequest.QUEUED_PREPARE ? TurnFields.withoutHold(reply, tookNs) : tookNs;
+    }
+
     private void refuseStore(final int send, final String why) {
         metrics.increment(Counter.FOREIGN_REPLIES);
         takeFailure(send, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_PROTOCOL, why);
     }
 
     private void count(
-            final int send, final int attempt, final Node node, final long replyNs, final ReplicaReply reply) {
+            final int send, final int attempt, final Node node, final long tookNs, final ReplicaReply reply) {
+        final long replyNs = withoutHold(reply, tookNs);
         final int replica = Sends.replicaOf(send);
         try {
             if (!isLingering || operation == OperationCodes.GET) {

@@ -24,6 +24,7 @@ import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.fields.SpaceShare;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.util.Objects;
@@ -57,7 +58,7 @@ public final class PhaseStart {
     private final Shards shards;
     private final OperationSetup setup;
     private final SendWindow window;
-    private final CacheAdmission caches = new CacheAdmission();
+    private final ShareAdmission shares = new ShareAdmission();
 
     public PhaseStart(
             final Env env,
@@ -90,8 +91,9 @@ public final class PhaseStart {
         if (error == null) {
             error = admission.incapable(operation, current, ringSlot, key, 0, key.length, NO_BYTES, 0, 0);
         }
-        if (error == null && phase.isForCache()) {
-            error = CacheAdmission.refusal(current, ringSlot);
+        final SpaceShare share = SpaceShare.of(phase.flags());
+        if (error == null && share != null) {
+            error = ShareAdmission.refusal(share, current, ringSlot);
         }
         if (error != null) {
             return refuse(error, listener);
@@ -106,16 +108,12 @@ public final class PhaseStart {
             final int majority = setup.confirmCount(operation, ring);
             setup.prepare(slot.state(), slot.request(), ring.replicaCount(ringSlot), majority, majority, deadlineNs);
             PhaseMachine.prepare(slot.state(), phase.kind(), phase.version(), env.wallMs(), nowNs);
-            if ((phase.flags() & ReplicaRequest.FLAG_UNPREPARED) != 0 || phase.isForCache()) {
-                PhaseMachine.allowFallback(slot.state());
-            }
+            PhaseMachine.noteFlags(slot.state(), phase.flags());
 
             final byte[] state = Objects.requireNonNullElse(phase.state(), NO_BYTES);
             slot.request().key(key, 0, key.length);
             slot.request().value(state, 0, state.length, phase.state() == null);
-            slot.request()
-                    .furtherFlags(
-                            phase.isForCache() ? caches.flagsFor(phase.flags(), current, ringSlot) : phase.flags());
+            slot.request().furtherFlags(flagsOf(phase, current, ringSlot));
             setup.identify(slot.request(), ring.epoch());
             slot.replicas(current, ringSlot);
             slot.answerTo(HANDLER, listener);
@@ -158,6 +156,34 @@ public final class PhaseStart {
             }
         }
         return near > ring.replicaCount() / 2 ? Clocks.latestMs(known, clocksMs, nowMs) : KeyEffects.NEEDS_PREPARE;
+    }
+
+    /** Replicas refuse a flag that they do not know. */
+    private int flagsOf(final Phase phase, final Topology current, final int ringSlot) {
+        final SpaceShare share = SpaceShare.of(phase.flags());
+        final int flags = share == null ? phase.flags() : shares.flagsFor(share, phase.flags(), current, ringSlot);
+        return (flags & ReplicaRequest.FLAG_TAKES_TURNS) == 0 || haveQueues(current, ringSlot)
+                ? flags
+                : flags & ~ReplicaRequest.FLAG_TAKES_TURNS;
+    }
+
+    /** Whether the replicas of a key, in both rings, let rivals queue. One that has never answered gets no request, and so does not count. */
+    public boolean haveQueues(final byte[] key) {
+        final Topology current = topology.get();
+        return current != null
+                && haveQueues(current, current.ring().slotOf(current.ring().hash(key, 0, key.length)));
+    }
+
+    private static boolean haveQueues(final Topology current, final int ringSlot) {
+        int capable = 0;
+        for (int replica = 0; replica < current.ring().replicaCount(ringSlot); replica++) {
+            final Node node = current.node(current.ring().replica(ringSlot, replica));
+            if (node.isKnownToLack(NodeFeature.TURNS) || !node.connection().carriesHeldRequests()) {
+                return false;
+            }
+            capable += node.has(NodeFeature.TURNS) ? 1 : 0;
+        }
+        return capable > current.ring().replicaCount(ringSlot) / 2;
     }
 
     /** Whether a further round may begin. In an outage it always may, or keys without a majority would block the others. */

@@ -26,8 +26,8 @@ record Attempt(Version version, Envelope state, List<Proposal> proposals, Verdic
             final Base base, final List<Proposal> proposals, final @Nullable Attempt adopted, final KeyEffects out) {
         final Lineage lineage = base.state().lineage();
         final long latestMs = base.clocks().latestMs(out.nowNs(), out.wallMs());
-        final Found found =
-                new Found(base.state(), base.version(), base.clocks().earliestMs(out.nowNs(), out.wallMs()));
+        final Found found = new Found(
+                base.state(), base.version(), base.clocks().earliestMs(out.nowNs(), out.wallMs()), base.clocks());
         Entry entry = found.hasExpired() ? null : base.state().entry();
         final Verdict[] verdicts = new Verdict[proposals.size()];
         Version step = base.step();

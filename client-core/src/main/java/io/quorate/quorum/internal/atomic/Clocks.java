@@ -43,13 +43,19 @@ public record Clocks(long[] replicaMs, long askedNs, long answeredNs) {
         return Math.max(ownMs, Math.min(nodeMs, ownMs + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS));
     }
 
+    /** Whether replicas take a ballot with this timestamp now. */
+    boolean allows(final long timestamp, final long nowNs, final long ownMs) {
+        return HybridLogicalClock.wallMsOf(timestamp) - earliestMs(nowNs, ownMs)
+                < HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
+    }
+
     /** A lower bound of the cluster's present time. Expiry is checked against it, so that nothing expires early. */
-    long earliestMs(final long nowNs, final long ownMs) {
+    public long earliestMs(final long nowNs, final long ownMs) {
         return rankedNow(replicaMs.length / 2, nowNs - answeredNs, ownMs);
     }
 
     /** An upper bound of the cluster's present time. A TTL counts from it, so that it is never cut short. */
-    long latestMs(final long nowNs, final long ownMs) {
+    public long latestMs(final long nowNs, final long ownMs) {
 
         return rankedNow((replicaMs.length + 1) / 2, nowNs - askedNs, ownMs) + ROUNDING_MS;
     }

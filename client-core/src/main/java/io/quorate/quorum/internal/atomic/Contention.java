@@ -88,11 +88,16 @@ final class Contention {
 
     /** Whether rivals are at work, and a round that loses to them would leave an operation in doubt. */
     boolean isTooLate(final Proposal proposal, final KeyEffects out) {
-        final long reserveNs = Math.min(RESERVE_ROUND_TRIPS * out.roundTripNs(), proposal.timeoutNs / RESERVE_SHARE);
+        final long reserveNs = reserveNs(proposal, out);
         return !proposal.isUrgent()
                 && isContended(out)
                 && out.nowNs() - activeNs < reserveNs
                 && proposal.deadlineNs - out.nowNs() < reserveNs;
+    }
+
+    /** The time that a round among rivals should have left. */
+    static long reserveNs(final Proposal proposal, final KeyEffects out) {
+        return Math.min(RESERVE_ROUND_TRIPS * out.roundTripNs(), proposal.timeoutNs / RESERVE_SHARE);
     }
 
     /** The pause before the next read. It leaves an operation time for further reads, which disturb nobody. */

@@ -12,6 +12,12 @@ public interface KeyEffects {
     /** Begins a phase. Its result follows by the deadline; that of an earlier phase never does. */
     void begin(Phase phase, long deadlineNs);
 
+    /** Sends a phase beside the current one. Nobody needs its result. */
+    void send(Phase phase, long deadlineNs);
+
+    /** Whether the key's replicas let rivals queue. */
+    boolean hasQueue();
+
     /** Requests a call of {@link KeyMachine#proceed}. The earliest request wins, and the call clears it. */
     void wakeAt(long atNs);
 

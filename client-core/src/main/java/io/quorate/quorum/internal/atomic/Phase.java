@@ -2,6 +2,8 @@ package io.quorate.quorum.internal.atomic;
 
 import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.fields.SpaceShare;
+import io.quorate.transport.internal.fields.TurnFields;
 import io.quorate.version.Version;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +24,28 @@ public record Phase(byte kind, Version version, byte @Nullable [] state, int fla
         this(kind, version, state, 0);
     }
 
-    static Phase prepare(final Version ballot) {
-        return new Phase(ReplicaRequest.PREPARE, ballot, null);
+    static Phase prepare(final Version ballot, final boolean takesTurns) {
+        return new Phase(ReplicaRequest.PREPARE, ballot, null, takesTurns ? ReplicaRequest.FLAG_TAKES_TURNS : 0);
     }
 
+    /** It is often a mere read, so it never closes a queue. */
     static Phase prepare(final Version ballot, final PrepareCondition condition) {
         return new Phase(
-                ReplicaRequest.READ_PAIR, new Version(ballot.timestamp(), condition.addTo(ballot.writerId())), null);
+                ReplicaRequest.READ_PAIR,
+                new Version(ballot.timestamp(), condition.addTo(ballot.writerId())),
+                null,
+                ReplicaRequest.FLAG_TAKES_TURNS);
+    }
+
+    static Phase queuedPrepare(final Version ballot, final long turnLimitNs) {
+        return new Phase(
+                ReplicaRequest.QUEUED_PREPARE,
+                new Version(ballot.timestamp(), TurnFields.withTurnLimit(ballot.writerId(), turnLimitNs)),
+                null);
+    }
+
+    static Phase withdraw(final Version ballot) {
+        return new Phase(ReplicaRequest.WITHDRAW, ballot, null);
     }
 
     static Phase accept(final Version step, final byte @Nullable [] state) {
@@ -40,11 +57,7 @@ public record Phase(byte kind, Version version, byte @Nullable [] state, int fla
         return kind == ReplicaRequest.READ_PAIR && version.timestamp() == 0;
     }
 
-    Phase forCache() {
-        return new Phase(kind, version, state, flags | ReplicaRequest.FLAG_CACHE);
-    }
-
-    public boolean isForCache() {
-        return (flags & ReplicaRequest.FLAG_CACHE) != 0;
+    Phase within(final @Nullable SpaceShare share) {
+        return share == null || onlyReads() ? this : new Phase(kind, version, state, flags | share.flag());
     }
 }

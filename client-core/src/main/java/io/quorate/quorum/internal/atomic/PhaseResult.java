@@ -20,6 +20,7 @@ public sealed interface PhaseResult {
      * @param purgedUpTo the highest timestamp that a replica without a state may have purged
      * @param clocks the replicas' clocks
      * @param fate null unless an accept has lost, and no replica is known to have stored it
+     * @param queueMarks for a queued prepare: the marks of {@code TurnFields} that any replica has set
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Answered(
@@ -32,11 +33,22 @@ public sealed interface PhaseResult {
             long outbidTimestamp,
             long purgedUpTo,
             Clocks clocks,
-            @Nullable AcceptFate fate)
+            @Nullable AcceptFate fate,
+            byte queueMarks)
             implements PhaseResult {
         public Answered withoutFate() {
             return new Answered(
-                    kind, isWon, version, state, promise, showsOpenRound, outbidTimestamp, purgedUpTo, clocks, null);
+                    kind,
+                    isWon,
+                    version,
+                    state,
+                    promise,
+                    showsOpenRound,
+                    outbidTimestamp,
+                    purgedUpTo,
+                    clocks,
+                    null,
+                    queueMarks);
         }
 
         /** Whether a replica has refused the ballot for its age. No real promise has the writer that it then reports. */

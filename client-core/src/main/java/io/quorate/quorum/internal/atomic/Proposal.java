@@ -1,9 +1,11 @@
 package io.quorate.quorum.internal.atomic;
 
+import io.quorate.transport.internal.fields.SpaceShare;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One caller's operation on an atomic key. Drivers extend it by what they need to answer the caller. */
 public class Proposal extends Chain.Link<Proposal> {
@@ -51,9 +53,14 @@ public class Proposal extends Chain.Link<Proposal> {
         return false;
     }
 
-    /** Whether it writes a value that replicas may refuse long before they are full. */
-    protected boolean isForCache() {
-        return false;
+    /** Null unless it writes a value that replicas may refuse long before they are full. */
+    protected @Nullable SpaceShare share() {
+        return null;
+    }
+
+    /** Whether it may wait in the replicas' queue. */
+    protected boolean mayQueue() {
+        return change.kind().mayQueue() && !isUrgent();
     }
 
     /** Whether it may be applied twice, as a change that goes by its owner's name. No lineage need tell its fate then. */

@@ -2,10 +2,12 @@ package io.quorate.quorum.internal.atomic;
 
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
+import io.quorate.error.UnsupportedException;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.transport.internal.fields.SpaceShare;
+import io.quorate.transport.internal.fields.TurnFields;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  * keep their verdicts. Those that are surely not listed are applied to the new base; once that is chosen, their earlier
  * attempts are dead. If the lineage cannot tell, the operation is in doubt, and is never applied again.
  *
- * <p><b>Reads between rounds.</b> A client that has met a rival reads the key before it prepares, and waits while another
+ * <p><b>Turns.</b> A client that has met a rival queues its prepare on the replicas; see {@link Turns}.
+ *
+ * <p><b>Reads between rounds.</b> If it cannot queue, it reads the key before it prepares, and waits while another
  * round is open. Clients that find the key free at the same time all prepare, but later clients wait, so the highest
  * ballot wins. A key therefore changes about every three round trips, however many clients compete. A chosen state that
  * such a read finds also tells the fate of lost attempts, and answers operations that would not change it. A read also
@@ -57,6 +61,7 @@ public final class Proposer implements KeyMachine {
     private final List<Attempt> open = new ArrayList<>(2);
 
     private final Contention contention = new Contention();
+    private final Turns turns = new Turns();
     private final OpenRound otherRound = new OpenRound();
 
     private Stage stage = Stage.Ready.CHOOSING;
@@ -72,6 +77,7 @@ public final class Proposer implements KeyMachine {
     private @Nullable OverloadedException overload;
 
     private long outbidTimestamp;
+    private boolean hasNewGet;
 
     /** No operation that waits has an earlier deadline. */
     private long firstDeadlineNs;
@@ -88,6 +94,9 @@ public final class Proposer implements KeyMachine {
             // The get's reader has just found an abandoned round or an expired value, so a second read adds nothing.
             outbid(proposal.outbidTimestamp);
             stage = stage instanceof Stage.Active ? stage : Stage.Ready.CLEARED;
+            hasNewGet = true;
+        } else if (stage instanceof Stage.Queued && !proposal.mayQueue()) {
+            stage = Stage.Ready.CLEARED;
         } else if (stage instanceof Stage.Paused pause
                 && (needsShortBackoff(proposal) || proposal.deadlineNs - pause.untilNs() <= proposal.timeoutNs / 2)) {
             // A pause that was chosen for other operations must not use up the time of this one.
@@ -105,6 +114,9 @@ public final class Proposer implements KeyMachine {
             out.wakeAt(pause.untilNs());
         } else if (!(stage instanceof Stage.Active) && !isIdle()) {
             advance(out);
+        }
+        if (turns.hasPlace()) {
+            keepPlace(out);
         }
         if (!isIdle() && !endsWithPhase(firstDeadlineNs)) {
             out.wakeAt(firstDeadlineNs);
@@ -125,6 +137,8 @@ public final class Proposer implements KeyMachine {
         } else if (base != null) {
             failOvertaken(base.state().lineage(), base.step(), out);
             accept(base, out);
+        } else if ((open.isEmpty() || stage == Stage.Ready.CLEARED) && canQueue(out)) {
+            queue(out);
         } else if (stage == Stage.Ready.CLEARED) {
             prepare(null, out);
         } else if (contention.isContended(out) || !open.isEmpty()) {
@@ -198,9 +212,70 @@ public final class Proposer implements KeyMachine {
 
     private void prepare(final @Nullable PrepareCondition condition, final KeyEffects out) {
         ownBallot = out.newBallot(outbidTimestamp);
-        final Phase phase = condition == null ? Phase.prepare(ownBallot) : Phase.prepare(ownBallot, condition);
         final List<Proposal> proposals = nextRound();
+        final Phase phase =
+                condition == null ? Phase.prepare(ownBallot, mayAllQueue()) : Phase.prepare(ownBallot, condition);
         begin(phase, new Stage.Preparing(proposals, lastDeadlineNs(proposals), (Stage.Ready) stage), out);
+    }
+
+    private boolean canQueue(final KeyEffects out) {
+        return contention.isContended(out) && mayAllQueue() && lateNs(out) - out.nowNs() > 0 && turns.isOpen(out);
+    }
+
+    private boolean mayAllQueue() {
+        for (Proposal proposal = isIdle() ? null : waiting.first(); proposal != null; proposal = proposal.next()) {
+            if (!proposal.mayQueue()) {
+                return false;
+            }
+        }
+        return !isIdle();
+    }
+
+    /** From when a turn comes too late for every change of the next round. */
+    private long lateNs(final KeyEffects out) {
+        long lateNs = out.nowNs();
+        for (final Proposal proposal : nextRound()) {
+            final long ownNs = proposal.deadlineNs - Contention.reserveNs(proposal, out);
+            lateNs = !proposal.isGet() && ownNs - lateNs > 0 ? ownNs : lateNs;
+        }
+        return lateNs;
+    }
+
+    private void queue(final KeyEffects out) {
+        outbid(turns.endOfQueue(out));
+        ownBallot = out.newBallot(outbidTimestamp);
+        final List<Proposal> proposals = nextRound();
+        final long leaveNs = Turns.leaveNs(lateNs(out), !open.isEmpty(), out);
+        begin(
+                turns.join(ownBallot, proposals.get(0).timeoutNs, out),
+                new Stage.Queued(proposals, lastDeadlineNs(proposals), leaveNs),
+                out);
+    }
+
+    /** Withdraws unless it waits for its turn, or has it. Others would wait for an accept that never comes. */
+    private void keepPlace(final KeyEffects out) {
+        if (stage instanceof Stage.Queued && hasNewGet) {
+            returnGets(out);
+        }
+        if (stage instanceof Stage.Queued queued && out.nowNs() - queued.leaveNs() < 0) {
+            out.wakeAt(queued.leaveNs());
+        } else if (base == null || isIdle()) {
+            base = null;
+            turns.withdraw(out);
+        }
+    }
+
+    private void onTurn(final Stage.Queued ended, final PhaseResult.Answered answered, final KeyEffects out) {
+        outbidTimestamp = answered.outbidTimestamp();
+        if (turns.onAnswer(answered, ownBallot, out)) {
+            contention.onRivals(0, out);
+        }
+        if (answered.isWon() && (turns.hasPlace() || (answered.queueMarks() & TurnFields.SHARED) == 0)) {
+            onPrepared(ended, answered, out);
+        } else if (turns.needsPause(answered)) {
+            contention.onRivals(1, out);
+            pause(out);
+        }
     }
 
     private void release(final OwnClaim held, final KeyEffects out) {
@@ -222,6 +297,7 @@ public final class Proposer implements KeyMachine {
         final Attempt attempt = Attempt.of(known, proposals, listed, out);
         // A base is used once, so that no version ever has two values. A step that is aborted has sent nothing.
         base = null;
+        turns.onAccept(known, out);
         if (attempt.isListed()) {
             remember(attempt);
         }
@@ -240,17 +316,18 @@ public final class Proposer implements KeyMachine {
 
     private void begin(final Phase phase, final Stage.Active next, final KeyEffects out) {
         stage = next;
-        out.begin(!phase.onlyReads() && areAllForCache(next.proposals()) ? phase.forCache() : phase, next.deadlineNs());
+        out.begin(phase.within(shareOf(next.proposals())), next.deadlineNs());
     }
 
     /** A get or a delete must not be refused with a cache's write that shares its round. */
-    private static boolean areAllForCache(final List<Proposal> proposals) {
-        for (int i = 0; i < proposals.size(); i++) {
-            if (!proposals.get(i).isForCache()) {
-                return false;
+    private static @Nullable SpaceShare shareOf(final List<Proposal> proposals) {
+        final SpaceShare share = proposals.get(0).share();
+        for (int i = 1; share != null && i < proposals.size(); i++) {
+            if (proposals.get(i).share() != share) {
+                return null;
             }
         }
-        return true;
+        return share;
     }
 
     /** The operations that have waited longest. So every operation of an open attempt is among them. */
@@ -285,8 +362,13 @@ public final class Proposer implements KeyMachine {
             onFailed(ended, failed, out);
         } else if (result instanceof PhaseResult.Answered answered) {
             lastError = null;
+            if (ended instanceof Stage.Preparing) {
+                turns.onUnqueued(answered);
+            }
             if (answered.kind() == ReplicaRequest.READ_PAIR) {
                 onRead(ended.proposals(), answered, out);
+            } else if (ended instanceof Stage.Queued queued) {
+                onTurn(queued, answered, out);
             } else if (!answered.isWon()) {
                 onLost(ended, answered, out);
             } else if (ended instanceof Stage.Accepting accept) {
@@ -330,6 +412,7 @@ public final class Proposer implements KeyMachine {
             otherRound.observe(read, out);
             if (!otherRound.isAbandoned(mostUrgent().timeoutNs, out)) {
                 contention.onRivals(isSameRival ? 0 : 1, out);
+                stage = Stage.Ready.CLEARED;
                 backOff(out);
                 return;
             }
@@ -415,7 +498,8 @@ public final class Proposer implements KeyMachine {
         final boolean expires = chosen.state().expiresAtMs() != AtomicStates.NEVER;
         final boolean isClaim = expires && chosen.state().entry() != null && (claim != null || chosen.hasClaimed());
         claim = isClaim ? new OwnClaim(baseAfter(from, chosen, answered, out)) : null;
-        final boolean mayGoOn = !contention.takesTurns() || !isIdle() || contention.isContended(out);
+        final boolean mayGoOn =
+                !turns.isShared() && (!contention.takesTurns() || !isIdle() || contention.isContended(out));
         // A state that expires is not kept as a base, because its next step is reserved for its tombstone.
         if (!expires && mayGoOn && out.isCurrentWriter(chosen.version())) {
             base = baseAfter(from, chosen, answered, out);
@@ -490,8 +574,7 @@ public final class Proposer implements KeyMachine {
      */
     private void outbidNextBallot(final PhaseResult.Answered read, final KeyEffects out) {
         final long next = Ballots.laterBy(read.outbidTimestamp(), LEAD_ROUND_TRIPS * out.roundTripNs());
-        if (HybridLogicalClock.wallMsOf(next) - read.clocks().earliestMs(out.nowNs(), out.wallMs())
-                < HybridLogicalClock.DEFAULT_MAX_AHEAD_MS) {
+        if (read.clocks().allows(next, out.nowNs(), out.wallMs())) {
             outbid(next);
         }
     }
@@ -504,13 +587,20 @@ public final class Proposer implements KeyMachine {
      * Backs off because another client has a round open. That round does all that gets need, so they return to reading.
      */
     private void backOff(final KeyEffects out) {
+        returnGets(out);
+        if (!canQueue(out)) {
+            pause(out);
+        }
+    }
+
+    private void returnGets(final KeyEffects out) {
+        hasNewGet = false;
         for (final Proposal proposal : nextRound()) {
             if (proposal.isGet()) {
                 drop(proposal);
                 out.read(proposal);
             }
         }
-        pause(out);
     }
 
     /** Operations that are in doubt continue while that may help. The others fail, as plain operations would. */
@@ -520,12 +610,17 @@ public final class Proposer implements KeyMachine {
             // operations instead.
             return;
         }
+        if (ended instanceof Stage.Queued && failed.error() instanceof UnsupportedException) {
+            // A replica of an older release has come up meanwhile.
+            turns.close(out);
+            return;
+        }
         lastError = failed.error();
         overload = failed.error() instanceof OverloadedException refusal ? refusal : overload;
         if (ended instanceof Stage.Proposing proposed && !failed.mayBeStored()) {
             withdraw(proposed.attempt());
         }
-        final boolean isCacheFull = failed.error() instanceof OverloadedException && areAllForCache(ended.proposals());
+        final boolean isCacheFull = failed.error() instanceof OverloadedException && shareOf(ended.proposals()) != null;
         if (ended instanceof Stage.Setting set && !isCacheFull && out.nowNs() - set.deadlineNs() < 0) {
             onSetFailed(set, failed.error(), out);
             return;
@@ -680,6 +775,7 @@ public final class Proposer implements KeyMachine {
         endRound();
         open.clear();
         contention.clear();
+        turns.clear();
         otherRound.clear();
         base = null;
         claim = null;

@@ -10,6 +10,7 @@ import java.util.List;
  *    |             |
  *    |             +--&gt; ClearedToSet ---&gt; Setting
  *    |             +--&gt; Paused, while a rival's round is open
+ *    +--&gt; with rivals, where replicas keep a queue: Queued ---&gt; CHOOSING, with a base
  *    +--&gt; without rivals: Preparing, Releasing or Setting at once, or Accepting on a base that was kept
  * </pre>
  *
@@ -47,6 +48,9 @@ sealed interface Stage {
 
     /** A prepare, perhaps a conditional one. If it loses without having been cleared, its ballot may only have been too low. */
     record Preparing(List<Proposal> proposals, long deadlineNs, Ready after) implements Active {}
+
+    /** A prepare that waits for its turn. At {@code leaveNs} it is withdrawn, which makes the replicas answer. */
+    record Queued(List<Proposal> proposals, long deadlineNs, long leaveNs) implements Active {}
 
     /** An accept is under way. */
     sealed interface Proposing extends Active {

@@ -89,7 +89,8 @@ final class SetStepsTest implements KeyEffects {
                         held.timestamp(),
                         0,
                         new Clocks(new long[0], nowNs, nowNs),
-                        null),
+                        null,
+                        (byte) 0),
                 this);
         proposer.proceed(this);
     }
@@ -169,6 +170,16 @@ final class SetStepsTest implements KeyEffects {
     @Override
     public void read(final Proposal get) {
         throw new AssertionError("no get was called");
+    }
+
+    @Override
+    public void send(final Phase beside, final long deadlineNs) {
+        throw new AssertionError("there is no queue to withdraw from");
+    }
+
+    @Override
+    public boolean hasQueue() {
+        return false;
     }
 
     @Override

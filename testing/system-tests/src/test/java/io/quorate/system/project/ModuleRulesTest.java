@@ -73,7 +73,11 @@ class ModuleRulesTest {
     private static final String FILES = "io.quorate.internal..";
     private static final String[] JDK = {"java..", "javax.crypto..", "javax.net.."};
     private static final String[] NODE_VIEW_OF_CORE = {
-        "io.quorate.version..", "io.quorate.time..", "io.quorate.ring..", "io.quorate.transport"
+        "io.quorate.version..",
+        "io.quorate.time..",
+        "io.quorate.ring..",
+        "io.quorate.transport",
+        "io.quorate.transport.internal.fields"
     };
 
     /** The one environment that is real, and what runs simulations and tells how long that took. */

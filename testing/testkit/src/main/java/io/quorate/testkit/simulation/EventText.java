@@ -28,6 +28,8 @@ final class EventText {
                     case ReplicaRequest.PREPARE -> "PREPARE";
                     case ReplicaRequest.ACCEPT -> "ACCEPT";
                     case ReplicaRequest.READ_PAIR -> "READ_PAIR";
+                    case ReplicaRequest.QUEUED_PREPARE -> "QUEUED_PREPARE";
+                    case ReplicaRequest.WITHDRAW -> "WITHDRAW";
                     case ReplicaRequest.RING_STATE -> "RING_STATE";
                     default -> "kind " + request.kind();
                 };

@@ -54,6 +54,7 @@ final class SimulatedConnection implements ReplicaConnection {
     private boolean closed;
     private int dials;
     private boolean hasDuplicated;
+    private final SimulatedNetwork.Route route;
 
     SimulatedConnection(
             final SimulatedWorld world,
@@ -69,6 +70,7 @@ final class SimulatedConnection implements ReplicaConnection {
             final ConnectionLoops loops,
             final ReplicaListener listener) {
         this.loops = loops;
+        this.route = route;
         this.world = world;
         this.network = network;
         this.faults = faults;
@@ -244,6 +246,11 @@ final class SimulatedConnection implements ReplicaConnection {
     @Override
     public boolean mayHaveDuplicated() {
         return hasDuplicated;
+    }
+
+    @Override
+    public boolean carriesHeldRequests() {
+        return route.carriesHeldRequests();
     }
 
     @Override

@@ -18,10 +18,20 @@ final class SimulatedNetwork {
         private int replyCuts;
         private long heldUntilNs;
         private long storesHeldUntilNs;
+        private boolean carriesHeldRequests = true;
 
         Route(final int client, final int node) {
             this.client = client;
             this.node = node;
+        }
+
+        boolean carriesHeldRequests() {
+            return carriesHeldRequests;
+        }
+
+        /** Makes its client act like one of release 6. */
+        void carryNoHeldRequests() {
+            carriesHeldRequests = false;
         }
 
         int client() {

@@ -178,10 +178,16 @@ final class SimulatedNode {
     private StorageNode open() {
         final StorageNode opened = new StorageNode(config, engine, env);
         opened.setAtomicHorizonMs(atomicHorizonMs);
+        final int crashesBefore = crashCount;
         if (ignoresConditions) {
             opened.refuseShortSets();
+        } else {
+            opened.holdRequests((delayNs, task) -> process.after(delayNs, () -> {
+                if (crashesBefore == crashCount) {
+                    task.run();
+                }
+            }));
         }
-        final int crashesBefore = crashCount;
         final SimulatedPeers peers =
                 new SimulatedPeers(peerNetwork, nodes, this, bug, () -> crashesBefore == crashCount && node == opened);
         final SyncOptions given = options == Options.RIGHT
@@ -201,6 +207,7 @@ final class SimulatedNode {
     void ignoreConditions() {
         ignoresConditions = true;
         node.refuseShortSets();
+        node.releaseHeldRequests();
     }
 
     void setAtomicHorizonMs(final long horizonMs) {

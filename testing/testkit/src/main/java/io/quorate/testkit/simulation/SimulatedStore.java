@@ -316,6 +316,11 @@ final class SimulatedStore implements StorageEngine {
     }
 
     @Override
+    public boolean syncsInOrder() {
+        return true;
+    }
+
+    @Override
     public long entryCount() {
         return entries.size();
     }

@@ -24,7 +24,12 @@ public final class Grant {
         return switch (request.kind()) {
             case ReplicaRequest.READ, ReplicaRequest.READ_VERSION, ReplicaRequest.RING_STATE -> Role.READ;
             case ReplicaRequest.READ_PAIR -> ReplicaRequest.mayWrite(request) ? Role.WRITE : Role.READ;
-            case ReplicaRequest.STORE, ReplicaRequest.REPAIR, ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT ->
+            case ReplicaRequest.STORE,
+                    ReplicaRequest.REPAIR,
+                    ReplicaRequest.PREPARE,
+                    ReplicaRequest.ACCEPT,
+                    ReplicaRequest.QUEUED_PREPARE,
+                    ReplicaRequest.WITHDRAW ->
                 (request.flags() & ReplicaRequest.FLAG_PURGE) == 0 ? Role.WRITE : Role.ADMIN;
             default -> Role.ADMIN;
         };

@@ -113,8 +113,11 @@ public final class GuardedNode implements NodeHandler {
                         (request.flags() & ReplicaRequest.FLAG_PURGE) != 0
                                 ? "purge"
                                 : (request.flags() & ReplicaRequest.FLAG_TOMBSTONE) != 0 ? "delete" : "put";
-                    case ReplicaRequest.READ_PAIR, ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT ->
-                        ReplicaRequest.mayWrite(request) ? "write atomic" : "get atomic";
+                    case ReplicaRequest.READ_PAIR,
+                            ReplicaRequest.PREPARE,
+                            ReplicaRequest.ACCEPT,
+                            ReplicaRequest.QUEUED_PREPARE,
+                            ReplicaRequest.WITHDRAW -> ReplicaRequest.mayWrite(request) ? "write atomic" : "get atomic";
                     case ReplicaRequest.RING_STATE -> "read the ring";
                     default -> "send requests of kind " + request.kind();
                 };

@@ -61,6 +61,9 @@ public final class OpenRequests {
     /** What an entry costs of the connection's share, beside its key and value. */
     private static final int ENTRY_COST_BYTES = 64;
 
+    /** So many requests that the node may hold are outside the limits of connection and client. The node has a budget for them. */
+    private static final int MAX_HELD = 512;
+
     private static final int NONE = -1;
 
     private final NodeHandler node;
@@ -82,6 +85,7 @@ public final class OpenRequests {
     private long receivedNs = System.nanoTime();
     private int firstFree = NONE;
     private int openCount;
+    private int heldCount;
     private boolean isInFrame;
     private boolean isHandling;
     private boolean isDrainPlanned;
@@ -175,19 +179,22 @@ public final class OpenRequests {
         final int bytes = reader.keyLength() + reader.valueLength();
         final long timeoutUs = reader.timeoutUs();
         share.spendOnFrame(ENTRY_COST_BYTES + bytes);
+        final boolean isHeld = ReplicaRequest.mayBeHeld(reader.kind()) && heldCount < MAX_HELD;
         if (timeoutUs <= waitedUs) {
             refuse(callId, ReplicaListener.CODE_DEADLINE, "the deadline had passed before the node came to it");
-        } else if (openCount >= maxOpen) {
+        } else if (!isHeld && openCount - heldCount >= maxOpen) {
             refuse(callId, ReplicaListener.CODE_OVERLOADED, maxOpen + " requests of this connection are under way");
         } else {
             // Before the client's load grows, since there may be no memory for it.
             final Answer answer = nextFree();
-            if (!load.take(bytes)) {
+            if (!isHeld && !load.take(bytes)) {
                 refuse(callId, ReplicaListener.CODE_OVERLOADED, ClientLoad.REFUSAL);
                 return;
             }
             firstFree = answer.nextFree;
             openCount++;
+            heldCount += isHeld ? 1 : 0;
+            answer.isHeld = isHeld;
             node.handle(reader, answer.open(callId, reader.kind(), bytes, receivedNs + timeoutUs * NS_PER_US), answer);
         }
     }
@@ -273,7 +280,11 @@ public final class OpenRequests {
             answer.nextFree = firstFree;
             firstFree = answer.index;
             openCount--;
-            load.give(answer.requestBytes);
+            if (answer.isHeld) {
+                heldCount--;
+            } else {
+                load.give(answer.requestBytes);
+            }
         }
     }
 
@@ -303,6 +314,7 @@ public final class OpenRequests {
         private final int index;
         private final NodeReply own = new NodeReply();
         private boolean hasBorrowed;
+        private boolean isHeld;
         private int nextFree = NONE;
         private long callId;
         private byte kind;
@@ -327,6 +339,7 @@ public final class OpenRequests {
             isOpen = true;
             isCancelled = false;
             hasBorrowed = (newKind == ReplicaRequest.READ || nodeFrame.answersAtOnce())
+                    && !ReplicaRequest.mayBeHeld(newKind)
                     && share.loop().borrowReply();
             return nodeFrame.include(reply());
         }

@@ -170,10 +170,11 @@ public final class ReplyPacker implements NodeFrame.Output {
     }
 
     private void attribute(final NodeReply reply) {
+        // The latest reading, since that of a held request must be from after its hold.
+        nodeWallMs = reply.nodeWallMs() > nodeWallMs || !attributed ? reply.nodeWallMs() : nodeWallMs;
         if (!attributed) {
             attributed = true;
             ringEpoch = reply.ringEpoch();
-            nodeWallMs = reply.nodeWallMs();
             incarnationHigh = reply.incarnationHigh();
             incarnationLow = reply.incarnationLow();
         }

@@ -43,4 +43,9 @@ public final class ServerLoops {
         }
         throw new IllegalStateException(Thread.currentThread().getName() + " is no event loop of this node");
     }
+
+    /** Runs a short task on one of the loops. */
+    public void after(final long delayNs, final Runnable task) {
+        final var unused = loops.get(0).executor().schedule(task, delayNs, TimeUnit.NANOSECONDS);
+    }
 }

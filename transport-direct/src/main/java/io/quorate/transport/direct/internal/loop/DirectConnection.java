@@ -135,6 +135,11 @@ public final class DirectConnection implements ReplicaConnection {
     }
 
     @Override
+    public boolean carriesHeldRequests() {
+        return true;
+    }
+
+    @Override
     public boolean wasHeardWithin(final long periodNs) {
         final Link link = current;
         return link != null && System.nanoTime() - link.heardNs() < periodNs;

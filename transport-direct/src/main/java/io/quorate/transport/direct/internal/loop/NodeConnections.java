@@ -138,6 +138,11 @@ public final class NodeConnections implements ReplicaConnection {
     }
 
     @Override
+    public boolean carriesHeldRequests() {
+        return true;
+    }
+
+    @Override
     public boolean wasHeardWithin(final long periodNs) {
         final LoopConnection own = own();
         return primary.connection.wasHeardWithin(periodNs) || (own != null && own.connection.wasHeardWithin(periodNs));

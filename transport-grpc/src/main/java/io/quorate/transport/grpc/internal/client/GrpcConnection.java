@@ -158,6 +158,11 @@ public final class GrpcConnection implements ReplicaConnection {
         return nowNs() - unaryAcceptsEndNs.get() < 0;
     }
 
+    @Override
+    public boolean carriesHeldRequests() {
+        return true;
+    }
+
     void onUnaryAccept(final long finalDeadlineNs) {
         unaryAcceptsEndNs.accumulateAndGet(finalDeadlineNs, (one, other) -> one - other > 0 ? one : other);
     }

@@ -107,7 +107,11 @@ final class UnarySession implements Session {
             case ReplicaRequest.STORE, ReplicaRequest.REPAIR -> {
                 return store(correlationId, request, deadline);
             }
-            case ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT, ReplicaRequest.READ_PAIR -> {
+            case ReplicaRequest.PREPARE,
+                    ReplicaRequest.ACCEPT,
+                    ReplicaRequest.READ_PAIR,
+                    ReplicaRequest.QUEUED_PREPARE,
+                    ReplicaRequest.WITHDRAW -> {
                 if (request.kind() == ReplicaRequest.ACCEPT) {
                     connection.onUnaryAccept(deadline.finalNs());
                 }

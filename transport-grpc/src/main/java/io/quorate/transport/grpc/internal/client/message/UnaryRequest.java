@@ -43,8 +43,11 @@ public final class UnaryRequest {
         this.message = switch (kind) {
             case ReplicaRequest.READ -> Requests.get(request, key, older);
             case ReplicaRequest.READ_VERSION -> Requests.readVersion(request, key);
-            case ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT, ReplicaRequest.READ_PAIR ->
-                Requests.atomic(request, key, value);
+            case ReplicaRequest.PREPARE,
+                    ReplicaRequest.ACCEPT,
+                    ReplicaRequest.READ_PAIR,
+                    ReplicaRequest.QUEUED_PREPARE,
+                    ReplicaRequest.WITHDRAW -> Requests.atomic(request, key, value);
             default -> Requests.put(request, key, value, older);
         };
     }

@@ -1,0 +1,65 @@
+package io.quorate.transport.internal.fields;
+
+import io.quorate.ring.NodeFeature;
+import io.quorate.ring.NodeSpace;
+import io.quorate.transport.ReplicaRequest;
+import org.jspecify.annotations.Nullable;
+
+/** Up to which part of its space a replica takes an atomic write. So a flood of one kind leaves room for those that matter more. */
+public enum SpaceShare {
+    CACHE(ReplicaRequest.FLAG_CACHE, NodeFeature.CACHE_WRITES, "caches"),
+    LIMITER(ReplicaRequest.FLAG_LIMITER, NodeFeature.LIMITER_WRITES, "rate limits");
+
+    /** The flags of all shares. */
+    public static final int FLAGS = ReplicaRequest.FLAG_CACHE | ReplicaRequest.FLAG_LIMITER;
+
+    private static final int PERCENT = 100;
+
+    /** Above the share of caches, and below a store that is nearly full. */
+    private static final int LIMITER_PERCENT = 75;
+
+    private final int flag;
+    private final NodeFeature feature;
+    private final String users;
+
+    SpaceShare(final int flag, final NodeFeature feature, final String users) {
+        this.flag = flag;
+        this.feature = feature;
+        this.users = users;
+    }
+
+    /** From the flags of an atomic request. Null if it may use all space. */
+    public static @Nullable SpaceShare of(final int flags) {
+        if ((flags & FLAGS) == 0) {
+            return null;
+        }
+        return (flags & CACHE.flag) != 0 ? CACHE : LIMITER;
+    }
+
+    public int flag() {
+        return flag;
+    }
+
+    public NodeFeature feature() {
+        return feature;
+    }
+
+    /** What it is for, in a message. */
+    public String users() {
+        return users;
+    }
+
+    public boolean hasSpace(final long usedBytes, final long allowedBytes) {
+        return allowedBytes == NodeSpace.UNKNOWN
+                || (this == CACHE
+                        ? NodeSpace.takesCacheWrites(usedBytes, allowedBytes)
+                        : usedBytes < allowedBytes / PERCENT * LIMITER_PERCENT);
+    }
+
+    public String refusal(final NodeSpace space) {
+        return this == CACHE
+                ? space.cacheRefusal()
+                : "its store is at " + space.usageText() + ", and takes rate limits only up to " + LIMITER_PERCENT
+                        + "%: shorten their windows, or give it more space";
+    }
+}

@@ -1,0 +1,36 @@
+package io.quorate.node;
+
+import io.quorate.version.Version;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.agrona.collections.Hashing;
+
+/**
+ * The accepts that this replica has lately granted on keys with a queue.
+ *
+ * <p>A busy queue promises the next ballot right after each accept. So a get would always find an open round, and its write-back would always
+ * lose. But a vote stays true: a state is chosen once a majority has held it with no promise above it, whenever that was. The replica therefore
+ * repeats its vote to a further accept of that state, and to a read that still finds it. That is no more than a slow network does to the first
+ * answer. A vote is repeated only under the same ring epoch and roster, so it passes no fence.
+ *
+ * <p><b>Threads.</b> Thread-safe. To forget a vote is safe, so they may displace each other.
+ */
+final class RecentVotes {
+    private static final int CAPACITY = 16_384;
+
+    /** {@code queue} is the number of the key's queue, which no other ever has. */
+    record Vote(long queue, Version state, long ringEpoch, int roster) {}
+
+    private final AtomicReferenceArray<Vote> votes = new AtomicReferenceArray<>(CAPACITY);
+
+    void add(final Vote vote) {
+        votes.set(indexOf(vote), vote);
+    }
+
+    boolean contains(final Vote vote) {
+        return vote.equals(votes.get(indexOf(vote)));
+    }
+
+    private static int indexOf(final Vote vote) {
+        return Hashing.hash(vote.state().timestamp() ^ vote.state().writerId(), CAPACITY - 1);
+    }
+}
