@@ -1,7 +1,9 @@
 package io.quorate.load.check;
 
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.LongStream;
 
 /**
  * The newest version that this run wrote to each key, to distinguish other writers from faults of the cluster. Takes 8 bytes per key.
@@ -17,6 +19,10 @@ final class NewestVersions {
     private final AtomicLongArray acknowledged;
     private final AtomicLong newestForeign = new AtomicLong();
     private volatile long writerId;
+
+    /** Of all clients of this run; sorted, and replaced to add one. */
+    private volatile long[] writerIds = {};
+
     private volatile long preloaded;
     private boolean recorded = true;
 
@@ -27,13 +33,13 @@ final class NewestVersions {
     /** Keys that have their first values have at least this version. */
     void preloaded(final long timestamp, final long newWriterId) {
         preloaded = timestamp;
-        writerId = newWriterId;
+        addWriter(newWriterId);
     }
 
     /** A write of this run was acknowledged, and is not hidden. */
     void acknowledged(final int key, final long timestamp, final long newWriterId) {
-        if (writerId != newWriterId) {
-            writerId = newWriterId;
+        if (!isOwnWriter(newWriterId)) {
+            addWriter(newWriterId);
         }
         if (key < acknowledged.length()) {
             long seen = acknowledged.get(key);
@@ -49,9 +55,21 @@ final class NewestVersions {
         return written == 0 && isPreloaded ? preloaded : written;
     }
 
+    private synchronized void addWriter(final long newWriterId) {
+        writerId = newWriterId;
+        writerIds = LongStream.concat(Arrays.stream(writerIds), LongStream.of(newWriterId))
+                .distinct()
+                .sorted()
+                .toArray();
+    }
+
+    boolean isOwnWriter(final long id) {
+        return Arrays.binarySearch(writerIds, id) >= 0;
+    }
+
     /** Whether somebody else wrote a version. */
     boolean isForeign(final long timestamp, final long otherWriterId) {
-        return recorded && timestamp != 0 && otherWriterId != 0 && otherWriterId != writerId;
+        return recorded && timestamp != 0 && otherWriterId != 0 && !isOwnWriter(otherWriterId);
     }
 
     /** Somebody else's version was found where this run has written, or reads. */
@@ -71,6 +89,7 @@ final class NewestVersions {
         recorded = false;
     }
 
+    /** Of several, the latest. A saved run needs no more: after the load, a loss shows as a lower timestamp, whoever wrote that. */
     long writerId() {
         return writerId;
     }

@@ -22,6 +22,7 @@ final class Reading {
     private long timestamp;
     private long writerId;
     private boolean hidden;
+    private boolean behind;
 
     /** Reads a value. */
     void take(final @Nullable PlannedOperation by, final ByteBuffer source, final int offset, final int newLength) {
@@ -52,6 +53,16 @@ final class Reading {
         timestamp = newTimestamp;
         writerId = newWriterId;
         hidden = isHidden;
+        behind = false;
+    }
+
+    void markBehind() {
+        behind = true;
+    }
+
+    /** Whether a write lost against another one of this run. */
+    boolean isBehind() {
+        return behind;
     }
 
     /** First half of the version, 0 if unknown. */

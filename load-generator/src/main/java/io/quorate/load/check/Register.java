@@ -35,6 +35,7 @@ final class Register {
     private volatile int otherRun;
     private volatile BooleanSupplier isTargetSteady = () -> false;
     private volatile @Nullable Expiries expiries;
+    private volatile @Nullable RivalWrites rivals;
     private volatile long longestLifeMs;
     private volatile int preloadedRun;
     private volatile int preloadedKeys;
@@ -155,6 +156,22 @@ final class Register {
         }
     }
 
+    /** {@link CheckMode#ATOMIC} demands the order of real time, whatever the versions say. */
+    void clientsShareKeys() {
+        if (settings.mode() == CheckMode.REGULAR) {
+            rivals = new RivalWrites(settings.keyCount());
+        }
+    }
+
+    /** Notes a write's version. Returns whether it is behind another of this run, so that it makes no value stale. */
+    boolean fallsBehind(final int key, final long timestamp) {
+        final RivalWrites known = rivals;
+        return known != null
+                && timestamp != 0
+                && (!known.takesLead(key, timestamp)
+                        || (isPreloaded(key) && Long.compareUnsigned(timestamp, versions.preloaded()) <= 0));
+    }
+
     /** Whether expiry explains that a read has found nothing. */
     boolean mayHaveExpired(final int key, final long against, final long ended) {
         final Expiries known = expiries;
@@ -195,9 +212,11 @@ final class Register {
         }
     }
 
-    void acknowledgePut(final long number, final int key, final long began, final long time) {
+    void acknowledgePut(final long number, final int key, final long began, final long time, final boolean isBehind) {
         // The order matters: a thread that sees the write as acknowledged must also see it as in effect.
-        raise(key, began, NewestWrites.ACKNOWLEDGED);
+        if (!isBehind) {
+            raise(key, began, NewestWrites.ACKNOWLEDGED);
+        }
         ring.acknowledge(number, time);
         final Expiries known = expiries;
         if (known != null) {
@@ -212,11 +231,13 @@ final class Register {
         }
     }
 
-    void acknowledgeDelete(final int key, final long began, final long time) {
+    void acknowledgeDelete(final int key, final long began, final long time, final boolean isBehind) {
         if (settings.mode().knowsOrder()) {
             deletes.acknowledge(key, time);
         }
-        raise(key, began, NewestWrites.DELETED);
+        if (!isBehind) {
+            raise(key, began, NewestWrites.DELETED);
+        }
     }
 
     /** A read is about to be sent; returns what to compare it with. */
@@ -336,7 +357,7 @@ final class Register {
 
     /** Whether the version or the first bytes show that a value without a valid stamp is one of this load. */
     private boolean isOwn(final Reading reading) {
-        return (reading.writerId() != 0 && reading.writerId() == versions.writerId())
+        return (reading.writerId() != 0 && versions.isOwnWriter(reading.writerId()))
                 || reading.isDamagedValueOf(settings.run())
                 || reading.isDamagedValueOf(preloadedRun);
     }

@@ -109,6 +109,11 @@ public final class RegisterCheck implements OperationCheck {
         register.valuesExpire(mayBeEvicted);
     }
 
+    /** Several clients write, so that versions may disagree with real time: see {@link RivalWrites}. Before the load. */
+    public void clientsShareKeys() {
+        register.clientsShareKeys();
+    }
+
     /**
      * Sets the time from which violations are dated; the default is the creation of this check.
      *
@@ -155,7 +160,12 @@ public final class RegisterCheck implements OperationCheck {
     public void onVersion(
             final PlannedOperation operation, final long timestamp, final long writerId, final boolean isHidden) {
         // Only keep the version: onEnd follows on this thread.
-        readings.get().version(timestamp, writerId, isHidden);
+        final Reading reading = readings.get();
+        reading.version(timestamp, writerId, isHidden);
+        final boolean isWrite = operation.action() == OperationType.PUT || operation.action() == OperationType.DELETE;
+        if (isWrite && !isHidden && follows(operation) && register.fallsBehind(operation.keyIndex(), timestamp)) {
+            reading.markBehind();
+        }
     }
 
     @Override
@@ -177,10 +187,11 @@ public final class RegisterCheck implements OperationCheck {
         } else if (reading.isHidden()) {
             register.hidden();
         } else if (operation.action() == OperationType.PUT) {
-            register.acknowledgePut(operation.index(), operation.keyIndex(), token, instants.of(nowNs));
+            register.acknowledgePut(
+                    operation.index(), operation.keyIndex(), token, instants.of(nowNs), reading.isBehind());
             register.acknowledgeVersion(reading, operation.keyIndex());
         } else {
-            register.acknowledgeDelete(operation.keyIndex(), token, instants.of(nowNs));
+            register.acknowledgeDelete(operation.keyIndex(), token, instants.of(nowNs), reading.isBehind());
             register.acknowledgeVersion(reading, operation.keyIndex());
         }
         reading.version(0, 0, false);
