@@ -21,7 +21,8 @@ final class OptionGroups {
             new Topic(
                     "Workload",
                     "mix keys key-dist key-prefix key-size value-size compressible ttl trace speed seed loaded no-preload overwrite allow-overflow check"),
-            new Topic("Pacing", "closed steps ops arrival warmup ramp settle max-in-flight overload pacers wait"),
+            new Topic(
+                    "Pacing", "closed clients steps ops arrival warmup ramp settle max-in-flight overload pacers wait"),
             new Topic("Several generators", "shard meet meet-timeout start-at"),
             new Topic("Files and output", "config print-config plugin-path data progress metrics-listen"));
 

@@ -129,6 +129,7 @@ class RepeatedOptionsTest {
         values.put("pacers", List.of("auto", "3"));
         values.put("wait", List.of("park", "spin"));
         values.put("closed", List.of("4"));
+        values.put("clients", List.of("1", "2"));
         values.put("overload", List.of("shed", "abort"));
         values.put("shard", List.of("2/3"));
         values.put("keys", List.of("1", "2.5k"));

@@ -27,6 +27,7 @@ public final class LaterOptions {
             Map.entry("idle", "sleep"),
             Map.entry("redis-prefix", "q:"),
             Map.entry("pacers", "auto"),
+            Map.entry("clients", "1"),
             Map.entry("read-fan-out", "all"));
 
     private LaterOptions() {}

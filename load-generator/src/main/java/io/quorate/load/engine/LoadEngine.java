@@ -5,6 +5,7 @@ import io.quorate.load.record.RunRecorder;
 import io.quorate.load.trace.TraceException;
 import io.quorate.target.Target;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -61,12 +62,22 @@ public final class LoadEngine {
             final OperationCheck check,
             final RunRecorder recorder,
             final NanoClock clock) {
+        this(plan, List.of(target), check, recorder, clock);
+    }
+
+    /** Prepares a load that the first {@link LoadPlan#clients} of these clients send. */
+    public LoadEngine(
+            final LoadPlan plan,
+            final List<? extends Target> clients,
+            final OperationCheck check,
+            final RunRecorder recorder,
+            final NanoClock clock) {
         this.plan = plan;
         this.clock = clock;
         this.ended = new CountDownLatch(plan.pacers());
         final List<SlotPool> pools = new ArrayList<>();
         for (int i = 0; i < plan.pacers(); i++) {
-            pools.add(new SlotPool(plan, i, target, check, recorder, clock));
+            pools.add(new SlotPool(plan, i, clients, check, recorder, clock));
             // Before the start, since it may have to open a file.
             cursors.add(new TraceCursor(plan, i, plan.pacers()));
         }
@@ -88,6 +99,18 @@ public final class LoadEngine {
     /** {@return an index that is above those of all operations sent; ask after {@link #run}} */
     public long nextIndex() {
         return lanes.stream().mapToLong(lane -> lane.sender.nextIndex()).max().orElse(0);
+    }
+
+    /** {@return the measured operations that have succeeded, for each client; ask after {@link #run}} */
+    public List<Long> succeededByClient() {
+        final long[] counts = new long[plan.clients()];
+        for (int pacer = 0; pacer < lanes.size(); pacer++) {
+            final SlotPool pool = lanes.get(pacer).pool;
+            for (int slot = 0; slot < pool.capacity(); slot++) {
+                counts[plan.clientOf(pacer, slot)] += pool.succeededIn(slot);
+            }
+        }
+        return Arrays.stream(counts).boxed().toList();
     }
 
     /**

@@ -26,6 +26,7 @@ public final class LoadPlan {
     private final boolean isCutShort;
     private final Overload overload;
     private final int pacers;
+    private final int clients;
     private final WaitStrategy waiting;
     private final int shard;
     private final int shards;
@@ -47,6 +48,7 @@ public final class LoadPlan {
         operations = builder.operations;
         overload = builder.overload;
         pacers = builder.pacers;
+        clients = builder.clients;
         waiting = builder.waiting;
         shard = builder.shard;
         shards = builder.shards;
@@ -64,6 +66,7 @@ public final class LoadPlan {
         operations = other.operations;
         overload = other.overload;
         pacers = other.pacers;
+        clients = other.clients;
         waiting = other.waiting;
         shard = other.shard;
         shards = other.shards;
@@ -176,6 +179,16 @@ public final class LoadPlan {
         return pacers;
     }
 
+    /** {@return the number of clients among which {@link #maxInFlight} is divided; all use the same keys} */
+    public int clients() {
+        return clients;
+    }
+
+    /** The client of one of a pacer's slots. All slots of the load are dealt out in turn, so the first clients have the remainder. */
+    int clientOf(final int pacer, final int slot) {
+        return (slot * pacers + pacer) % clients;
+    }
+
     /** {@return how the sending threads wait} */
     public WaitStrategy waiting() {
         return waiting;
@@ -235,6 +248,7 @@ public final class LoadPlan {
         private long operations = Long.MAX_VALUE;
         private Overload overload = Overload.QUEUE;
         private int pacers = 1;
+        private int clients = 1;
         private WaitStrategy waiting = WaitStrategy.HYBRID;
         private int shard;
         private int shards = 1;
@@ -326,6 +340,12 @@ public final class LoadPlan {
             return this;
         }
 
+        /** Sets the number of clients. */
+        public Builder clients(final int count) {
+            clients = count;
+            return this;
+        }
+
         /**
          * Restricts the load to one of several generators.
          *
@@ -363,6 +383,9 @@ public final class LoadPlan {
             if (pacers < 1 || maxInFlight < pacers) {
                 throw new IllegalArgumentException("maxInFlight=" + maxInFlight
                         + " must be at least 1 for each of the pacers=" + pacers + ", which must be at least 1");
+            }
+            if (clients < 1 || clients > maxInFlight) {
+                throw new IllegalArgumentException("clients=" + clients + " must be 1 to maxInFlight=" + maxInFlight);
             }
             if (closed && workload.replay() != null) {
                 throw new IllegalArgumentException("a trace needs an open loop");

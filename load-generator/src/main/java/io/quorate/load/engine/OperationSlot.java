@@ -42,6 +42,7 @@ final class OperationSlot implements Target.Completion {
     private boolean measured;
     private long endNs;
     private long token;
+    private long succeeded;
 
     @SuppressWarnings("unused") // through STATE
     private volatile int state;
@@ -85,6 +86,15 @@ final class OperationSlot implements Target.Completion {
     /** When its last operation ended; for whoever takes the slot after it has come back. */
     long endNs() {
         return endNs;
+    }
+
+    /** Each slot counts for itself, so that threads share no counter. */
+    void count(final Outcome outcome) {
+        succeeded += outcome.isSuccess() ? 1 : 0;
+    }
+
+    long succeeded() {
+        return succeeded;
     }
 
     /** Sends what is planned. */

@@ -4,6 +4,7 @@ import io.quorate.load.record.RunRecorder;
 import io.quorate.load.workload.OperationType;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> The pacer takes slots, any thread gives them back. <b>Allocation.</b> None after creation.
  *
- * <p>Free slots are a stack of indices. Only one thread pops, so that the head that it has read cannot leave and come back in between:
+ * <p>Free slots are stacks of indices, each of one client. They take turns, or a light load would use only one client.
+ * Only one thread pops, so that the head that it has read cannot leave and come back in between:
  * a compare-and-set of the head suffices.
  */
 final class SlotPool {
@@ -34,9 +36,11 @@ final class SlotPool {
     private final RunRecorder recorder;
     private final OperationSlot[] slots;
     private final AtomicIntegerArray below;
-    private final AtomicInteger head = new AtomicInteger(EMPTY);
+    private final AtomicIntegerArray heads;
+    private final int[] stackOfSlot;
     private final AtomicInteger inFlight = new AtomicInteger();
     private Predicate<OperationSlot> next = slot -> false;
+    private int nextStack;
     private volatile @Nullable Thread waiter;
     private volatile long windowStartNs;
     private volatile long windowEndNs;
@@ -47,14 +51,14 @@ final class SlotPool {
             final OperationCheck check,
             final RunRecorder recorder,
             final NanoClock clock) {
-        this(plan, 0, target, check, recorder, clock);
+        this(plan, 0, List.of(target), check, recorder, clock);
     }
 
     /** The part of a load's slots that one pacer has. */
     SlotPool(
             final LoadPlan plan,
             final int pacer,
-            final Target target,
+            final List<? extends Target> clients,
             final OperationCheck check,
             final RunRecorder recorder,
             final NanoClock clock) {
@@ -63,8 +67,14 @@ final class SlotPool {
         this.recorder = recorder;
         this.slots = new OperationSlot[plan.capOf(pacer)];
         this.below = new AtomicIntegerArray(slots.length);
+        this.heads = new AtomicIntegerArray(Math.min(plan.clients(), slots.length));
+        this.stackOfSlot = new int[slots.length];
+        for (int stack = 0; stack < heads.length(); stack++) {
+            heads.set(stack, EMPTY);
+        }
         for (int i = slots.length - 1; i >= 0; i--) {
-            slots[i] = new OperationSlot(this, i, plan.workload().newOperation(), target);
+            slots[i] = new OperationSlot(this, i, plan.workload().newOperation(), clients.get(plan.clientOf(pacer, i)));
+            stackOfSlot[i] = i % heads.length();
             push(i);
         }
     }
@@ -88,12 +98,23 @@ final class SlotPool {
     /** A free slot, which counts as in flight from now on; null if the cap is reached. */
     @Nullable
     OperationSlot take() {
+        for (int tried = 0; tried < heads.length(); tried++) {
+            final OperationSlot slot = pop(nextStack);
+            nextStack = nextStack + 1 == heads.length() ? 0 : nextStack + 1;
+            if (slot != null) {
+                return slot;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable OperationSlot pop(final int stack) {
         while (true) {
-            final int top = head.get();
+            final int top = heads.get(stack);
             if (top == EMPTY) {
                 return null;
             }
-            if (head.compareAndSet(top, below.get(top))) {
+            if (heads.compareAndSet(stack, top, below.get(top))) {
                 inFlight.incrementAndGet();
                 return slots[top];
             }
@@ -102,19 +123,35 @@ final class SlotPool {
 
     /** Whether {@link #take} would find a slot. By the thread that takes. */
     boolean hasCapacity() {
-        return head.get() != EMPTY;
+        for (int stack = 0; stack < heads.length(); stack++) {
+            if (heads.get(stack) != EMPTY) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
-     * When the oldest free slot became free; it is at the bottom of the stack. Call it only while a slot is free, and
+     * When the oldest free slot became free; it is at the bottom of a stack. Call it only while a slot is free, and
      * on the thread that takes slots, so that none is popped during the walk.
      */
     long freeSinceNs() {
-        int first = head.get();
-        for (int next = below.get(first); next != EMPTY; next = below.get(next)) {
-            first = next;
+        int oldest = EMPTY;
+        for (int stack = 0; stack < heads.length(); stack++) {
+            int bottom = EMPTY;
+            for (int slot = heads.get(stack); slot != EMPTY; slot = below.get(slot)) {
+                bottom = slot;
+            }
+            if (bottom != EMPTY && (oldest == EMPTY || slots[bottom].endNs() - slots[oldest].endNs() < 0)) {
+                oldest = bottom;
+            }
         }
-        return slots[first].endNs();
+        return slots[oldest].endNs();
+    }
+
+    /** The measured operations that have succeeded in a slot; after {@link #abandonAll}. */
+    long succeededIn(final int slot) {
+        return slots[slot].succeeded();
     }
 
     OperationCheck check() {
@@ -154,6 +191,7 @@ final class SlotPool {
         }
         if (slot.measured()) {
             recorder.record(type, outcome, endNs - slot.intendedNs(), endNs - slot.sentNs(), false);
+            slot.count(outcome);
             if (message != null) {
                 recorder.example(type, outcome, message);
             }
@@ -217,10 +255,11 @@ final class SlotPool {
     }
 
     private void push(final int number) {
+        final int stack = stackOfSlot[number];
         int top;
         do {
-            top = head.get();
+            top = heads.get(stack);
             below.set(number, top);
-        } while (!head.compareAndSet(top, number));
+        } while (!heads.compareAndSet(stack, top, number));
     }
 }

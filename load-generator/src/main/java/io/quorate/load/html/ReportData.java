@@ -50,7 +50,7 @@ final class ReportData {
             }
         }
         for (final String name :
-                new String[] {"verdict", "load", "generator", "keySkew", "warmup", "failover", "trace"}) {
+                new String[] {"verdict", "load", "generator", "keySkew", "warmup", "failover", "trace", "clients"}) {
             if (json.get(name) instanceof JsonObject member) {
                 data.add(name, member);
             }

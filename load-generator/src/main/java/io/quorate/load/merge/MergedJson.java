@@ -10,6 +10,7 @@ import io.quorate.load.failover.Failover;
 import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
 import io.quorate.load.report.CheckText;
+import io.quorate.load.report.ClientShares;
 import io.quorate.load.report.CounterText;
 import io.quorate.load.report.JsonText;
 import io.quorate.load.report.ObjectiveText;
@@ -116,6 +117,7 @@ final class MergedJson {
             run.put(Failover.MEMBER, failover);
         }
         run.put("client", sumOf(shards, "client"));
+        MergedClients.of(shards).ifPresent(clients -> run.put(ClientShares.MEMBER, clients));
         run.put(Shard.LIST, shards.stream().map(MergedJson::shard).toList());
         run.put("files", files);
         run.put(

@@ -1,5 +1,6 @@
 package io.quorate.load.search;
 
+import io.quorate.load.report.ClientShares;
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.slo.ResponseTimes;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param invalid why it is {@link Verdict#INVALID}, else null
  * @param timesHoldUpTo as in {@link LoadVerdict}
  * @param inFlight of a closed loop, whose rate is what it achieved; 0 for an open one
+ * @param clients how they have fared; null if all loads of the command have one client
  */
 public record Probe(
         Kind kind,
@@ -28,7 +30,8 @@ public record Probe(
         Verdict verdict,
         Early early,
         @Nullable String invalid,
-        int timesHoldUpTo) {
+        int timesHoldUpTo,
+        @Nullable ClientShares clients) {
 
     /** The purpose of a load. */
     public enum Kind {
@@ -85,7 +88,8 @@ public record Probe(
                 verdict,
                 early,
                 invalid,
-                timesHoldUpTo);
+                timesHoldUpTo,
+                clients);
     }
 
     static LoadVerdict resultOf(final List<Probe> probes) {

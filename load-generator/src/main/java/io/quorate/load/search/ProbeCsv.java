@@ -1,8 +1,10 @@
 package io.quorate.load.search;
 
+import io.quorate.load.report.ClientShares;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.slo.ResponseTimes;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Formats loads as comma-separated values, one per line. Times are response times of everything that was due. Threads: any. */
@@ -14,6 +16,9 @@ public final class ProbeCsv {
 
     /** The same for closed loops, whose times are service times. */
     public static final String CLOSED_HEADER = HEADER + ",in_flight";
+
+    /** What follows either header if a load has several clients. */
+    public static final String CLIENT_COLUMNS = ",clients,conflicts,slowest_share,fair_share";
 
     private static final double NS_PER_MS = 1e6;
     static final double P50 = 50;
@@ -43,7 +48,20 @@ public final class ProbeCsv {
                         ms(observed, P999),
                         lower(probe.verdict()),
                         lower(probe.early()))
-                + (probe.inFlight() > 0 ? "," + probe.inFlight() : "");
+                + (probe.inFlight() > 0 ? "," + probe.inFlight() : "")
+                + cells(probe.clients());
+    }
+
+    private static String cells(final @Nullable ClientShares clients) {
+        return clients == null
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        ",%d,%s,%.6f,%.6f",
+                        clients.count(),
+                        Objects.toString(clients.conflicts(), ""),
+                        clients.slowestShare(),
+                        clients.fairShare());
     }
 
     static String lower(final Enum<?> value) {

@@ -147,7 +147,17 @@ final class ProbeJudge implements EarlyStop {
         final String invalid = result.invalid() == null && !passed && mayBeLate ? result.doubt() : result.invalid();
         final Probe.Verdict verdict =
                 invalid != null ? Probe.Verdict.INVALID : passed ? Probe.Verdict.PASS : Probe.Verdict.FAIL;
-        return new Probe(kind, rate, 0, result.observed(), results, verdict, early, invalid, result.timesHoldUpTo());
+        return new Probe(
+                kind,
+                rate,
+                0,
+                result.observed(),
+                results,
+                verdict,
+                early,
+                invalid,
+                result.timesHoldUpTo(),
+                result.clients());
     }
 
     /** Whether the load might have met an objective without the generator's stalls. */

@@ -1,6 +1,7 @@
 package io.quorate.load.search;
 
 import io.quorate.load.health.Stalls;
+import io.quorate.load.report.ClientShares;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.verdict.LoadVerdict;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param doubt why long response times may be the generator's doing, although it made that load; null if they cannot be
  * @param interrupted whether someone stopped it who does not want another one
  * @param timesHoldUpTo as in {@link LoadVerdict}
+ * @param clients how they have fared; null if all loads of the command have one client
  */
 public record ProbeResult(
         Observed observed,
@@ -20,7 +22,8 @@ public record ProbeResult(
         @Nullable String doubt,
         boolean interrupted,
         int timesHoldUpTo,
-        Stalls stalls) {
+        Stalls stalls,
+        @Nullable ClientShares clients) {
 
     /**
      * Creates the result of a load without doubts about the generator.
@@ -30,6 +33,17 @@ public record ProbeResult(
      * @param interrupted whether someone stopped it who does not want another one
      */
     public ProbeResult(final Observed observed, final @Nullable String invalid, final boolean interrupted) {
-        this(observed, invalid, null, interrupted, LoadVerdict.ALL_TIMES, Stalls.UNKNOWN);
+        this(observed, invalid, null, interrupted, LoadVerdict.ALL_TIMES, Stalls.UNKNOWN, null);
+    }
+
+    /** Creates the result of a load by one client. */
+    public ProbeResult(
+            final Observed observed,
+            final @Nullable String invalid,
+            final @Nullable String doubt,
+            final boolean interrupted,
+            final int timesHoldUpTo,
+            final Stalls stalls) {
+        this(observed, invalid, doubt, interrupted, timesHoldUpTo, stalls, null);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.load.search;
 
 import io.quorate.load.check.Gap;
+import io.quorate.load.report.ClientShares;
 import io.quorate.load.report.JsonText;
 import io.quorate.load.report.ObjectiveText;
 import io.quorate.load.report.RunFacts;
@@ -102,6 +103,10 @@ public final class SearchJson {
         members.put("ratePerSecond", probe.rate());
         if (probe.inFlight() > 0) {
             members.put("inFlight", probe.inFlight());
+        }
+        final ClientShares clients = probe.clients();
+        if (clients != null) {
+            members.put(ClientShares.MEMBER, clients.members());
         }
         members.put("seconds", observed.seconds());
         members.put("achievedPerSecond", ResponseTimes.throughput(observed, null));

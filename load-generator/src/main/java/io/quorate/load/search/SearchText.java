@@ -1,5 +1,6 @@
 package io.quorate.load.search;
 
+import io.quorate.load.report.ClientShares;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;
 import java.util.ArrayList;
@@ -119,5 +120,11 @@ public final class SearchText {
      */
     public static String rate(final double perSecond) {
         return String.format(Locale.ROOT, perSecond < WHOLE ? "%,.2f/s" : "%,.0f/s", perSecond);
+    }
+
+    /** {@return what follows the line of a load that had several clients; otherwise empty} */
+    public static String clients(final Probe probe) {
+        final ClientShares clients = probe.clients();
+        return clients == null ? "" : "  " + clients.line();
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.load.search;
 import io.quorate.load.verdict.LoadVerdict;
 import io.quorate.load.verdict.Trouble;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,5 +25,11 @@ public record SweepResult(List<Probe> probes, @Nullable String reason, boolean i
         return Probe.resultOf(probes)
                 .with(Trouble.INTERRUPTED, interrupted)
                 .with(Trouble.OVERLOAD, !interrupted && reason != null);
+    }
+
+    /** {@return these loads and later ones, which decide how the sweep has ended} */
+    public SweepResult followedBy(final SweepResult later) {
+        return new SweepResult(
+                Stream.concat(probes.stream(), later.probes.stream()).toList(), later.reason, later.interrupted);
     }
 }

@@ -1,33 +1,37 @@
 package io.quorate.load.search;
 
+import io.quorate.load.report.ClientShares;
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.slo.ResponseTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Formats a sweep as text, one line per rate. Times are response times of everything that was due, in milliseconds. Threads: any. */
 public final class SweepText {
 
     private static final double[] PERCENTILES = {50, 99, 99.9};
     private static final double PERCENT = 100;
+    private static final String CLIENT_COLUMNS = "%7s  %9s  %23s  ";
 
     private SweepText() {}
 
     /** {@return the table's header line} */
-    public static String header() {
-        return header("rate");
+    public static String header(final boolean hasClients) {
+        return header("rate", hasClients);
     }
 
     /** {@return the lines above the table of closed loops} */
-    public static List<String> closedHeader() {
+    public static List<String> closedHeader(final boolean hasClients) {
         return List.of(
                 "CLOSED LOOPS: these are service times, which hide stalls; use --rates for response times",
-                header("in flight"));
+                header("in flight", hasClients));
     }
 
-    private static String header(final String first) {
+    private static String header(final String first, final boolean hasClients) {
         return String.format(
                 Locale.ROOT,
                 "%11s  %11s  %9s  %9s  %9s  %9s  %s",
@@ -37,7 +41,11 @@ public final class SweepText {
                 "p99 ms",
                 "p99.9 ms",
                 "errors",
-                "verdict");
+                (hasClients
+                                ? String.format(
+                                        Locale.ROOT, CLIENT_COLUMNS, "clients", "conflicts", "slowest client's share")
+                                : "")
+                        + "verdict");
     }
 
     /**
@@ -64,7 +72,18 @@ public final class SweepText {
                         ? "-"
                         : String.format(
                                 Locale.ROOT, "%.3f%%", PERCENT * ResponseTimes.unanswered(observed, null) / total),
-                verdict(probe));
+                cells(probe.clients()) + verdict(probe));
+    }
+
+    private static String cells(final @Nullable ClientShares clients) {
+        return clients == null
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        CLIENT_COLUMNS,
+                        clients.count(),
+                        Objects.toString(clients.conflicts(), "n/a"),
+                        clients.shareText());
     }
 
     private static String verdict(final Probe probe) {

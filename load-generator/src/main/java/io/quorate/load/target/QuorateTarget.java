@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public final class QuorateTarget implements Target, ReplicaView {
     public interface Cluster extends AutoCloseable {
 
         /**
-         * Starts what is not there yet, and connects to it.
+         * Starts what is not there yet, and connects a new client to it.
          *
          * @param listener to be given to the client
          * @return a connected client, which the target closes
@@ -92,9 +93,15 @@ public final class QuorateTarget implements Target, ReplicaView {
     private final Cluster cluster;
     private final Promise promise;
     private final Capabilities limits;
-    private final ReplicaRecorder recorder = new ReplicaRecorder(SystemNanoClock.INSTANCE);
+    private final ReplicaRecorder recorder;
     private final ReplicaEvents replicas;
     private final ClientListener listener;
+    private final OwnWriters writers;
+    private final OwnWriters.Writer writer;
+
+    /** Of this target and its {@linkplain #sibling siblings}. */
+    private final List<QuorateClient> allClients;
+
     private @Nullable QuorateClient client;
     private boolean hasAtomicValues;
 
@@ -111,14 +118,38 @@ public final class QuorateTarget implements Target, ReplicaView {
         this.cluster = cluster;
         this.promise = promise;
         this.limits = limits;
+        this.recorder = new ReplicaRecorder(SystemNanoClock.INSTANCE);
         this.replicas = new ReplicaEvents(recorder, events);
         this.listener = events == TargetEvents.NONE ? ClientListener.NONE : replicas;
+        this.writers = new OwnWriters();
+        this.writer = writers.add();
+        this.allClients = new CopyOnWriteArrayList<>();
+    }
+
+    private QuorateTarget(final QuorateTarget first) {
+        // Only the first stops the cluster.
+        this.cluster = first.cluster::connect;
+        this.promise = first.promise;
+        this.limits = first.limits;
+        this.recorder = first.recorder;
+        this.replicas = first.replicas;
+        this.listener = first.listener;
+        this.writers = first.writers;
+        this.allClients = first.allClients;
+        this.hasAtomicValues = first.hasAtomicValues;
+        this.writer = writers.add();
+    }
+
+    /** {@return a target with another client of the same cluster, not yet connected} Each one's {@link ReplicaView} covers both. Close it before this one. */
+    public QuorateTarget sibling() {
+        return new QuorateTarget(this);
     }
 
     @Override
     public void connect() throws TargetException, InterruptedException {
         try {
             client = cluster.connect(listener);
+            allClients.add(client);
         } catch (final QuorateException e) {
             throw new TargetException(String.valueOf(e.getMessage()), e);
         }
@@ -195,7 +226,7 @@ public final class QuorateTarget implements Target, ReplicaView {
     public Call newCall(final Completion completion) {
         return hasAtomicValues
                 ? new AtomicKeysCall(client().atomic().async(), completion)
-                : new QuorateCall(client(), completion);
+                : new QuorateCall(client(), writer, completion);
     }
 
     @Override
@@ -218,21 +249,26 @@ public final class QuorateTarget implements Target, ReplicaView {
 
     @Override
     public void startMeasuring(final long lateNs) {
-        replicas.startMeasuring(client(), lateNs);
+        replicas.startMeasuring(allClients, lateNs);
     }
 
     @Override
     public ReplicaSummary summary() {
-        return replicas.summary(client());
+        return replicas.summary(allClients);
     }
 
     @Override
     public Map<String, Object> counters() {
         final Map<String, Object> all = new LinkedHashMap<>();
         for (final Counter counter : Counter.values()) {
-            all.put(counter.name().toLowerCase(Locale.ROOT), client().metrics().value(counter));
+            all.put(counter.name().toLowerCase(Locale.ROOT), ReplicaEvents.sum(allClients, counter));
         }
         return all;
+    }
+
+    @Override
+    public long conflicts() {
+        return ReplicaEvents.sum(allClients, Counter.ATOMIC_CONFLICTS);
     }
 
     @Override
@@ -249,13 +285,15 @@ public final class QuorateTarget implements Target, ReplicaView {
     private static final class QuorateCall extends AtomicKeysCall implements OperationCallback {
 
         private final CallbackQuorateClient client;
+        private final OwnWriters.Writer writer;
         private final Completion completion;
         private final MultiGetCall multiGet;
         private boolean isGet;
 
-        QuorateCall(final QuorateClient client, final Completion completion) {
+        QuorateCall(final QuorateClient client, final OwnWriters.Writer writer, final Completion completion) {
             super(client.atomic().async(), completion);
             this.client = client.callbacks();
+            this.writer = writer;
             this.completion = completion;
             this.multiGet = new MultiGetCall(client.async(), OPTIONS, completion);
         }
@@ -269,12 +307,14 @@ public final class QuorateTarget implements Target, ReplicaView {
         @Override
         public void put(final byte[] key, final byte[] value, final int valueLength) {
             isGet = false;
+            writer.beginsWrite();
             client.put(key, 0, key.length, value, 0, valueLength, OPTIONS, this);
         }
 
         @Override
         public void delete(final byte[] key) {
             isGet = false;
+            writer.beginsWrite();
             client.delete(key, 0, key.length, OPTIONS, this);
         }
 
@@ -290,8 +330,11 @@ public final class QuorateTarget implements Target, ReplicaView {
                 completion.onDone(Outcomes.of(error), error.getMessage());
                 return;
             }
-            // Only another writer's version hides a put. Losing to a concurrent put of this client is normal.
-            final boolean isHidden = !isGet && view.superseded() && view.previousWriterId() != view.writerId();
+            if (!isGet) {
+                writer.wroteAs(view.writerId());
+            }
+            // Only a stranger's version hides a put. Losing to another put of this load is normal.
+            final boolean isHidden = !isGet && view.superseded() && writer.isStranger(view.previousWriterId());
             completion.onVersion(view.timestamp(), view.writerId(), isHidden);
             if (isGet && view.exists()) {
                 completion.onValue(view.bytes(), view.valueOffset(), view.valueLength());

@@ -8,7 +8,6 @@ import io.quorate.load.record.ReplicaSummary;
 import io.quorate.load.record.ReplicaTraffic;
 import io.quorate.load.workload.OperationType;
 import io.quorate.metrics.Counter;
-import io.quorate.metrics.MetricsView;
 import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.ReplyListener;
 import io.quorate.target.TargetEvents;
@@ -46,38 +45,44 @@ public final class ReplicaEvents implements ReplyListener {
     /**
      * The warm-up is over: what happens counts from now on. What began in the warm-up and ends from now on counts too.
      *
-     * @param client whose listener this is, connected
+     * @param clients whose listener this is, connected
      * @param lateNs for how long the warm-up has been over
      */
-    public void startMeasuring(final QuorateClient client, final long lateNs) {
-        for (final NodeStatus node : client.nodes()) {
+    public void startMeasuring(final List<QuorateClient> clients, final long lateNs) {
+        for (final NodeStatus node : clients.get(0).nodes()) {
             recorder.seen(node.name(), node.connected(), node.lastProblem());
         }
-        before = traffic(client.metrics());
+        before = traffic(clients);
         recorder.startMeasuring(lateNs);
     }
 
     /**
      * Sums up what has happened since {@link #startMeasuring}, as far as the recorder's intervals have ended.
      *
-     * @param client whose listener this is
+     * @param clients whose listener this is
      */
-    public ReplicaSummary summary(final QuorateClient client) {
-        return recorder.summary(traffic(client.metrics()).since(before));
+    public ReplicaSummary summary(final List<QuorateClient> clients) {
+        return recorder.summary(traffic(clients).since(before));
     }
 
-    private static ReplicaTraffic traffic(final MetricsView metrics) {
+    static long sum(final List<QuorateClient> clients, final Counter counter) {
+        return clients.stream()
+                .mapToLong(client -> client.metrics().value(counter))
+                .sum();
+    }
+
+    private static ReplicaTraffic traffic(final List<QuorateClient> clients) {
         return new ReplicaTraffic(
-                metrics.value(Counter.SENDS),
-                metrics.value(Counter.RETRIES),
-                metrics.value(Counter.WRITE_BACKS),
-                metrics.value(Counter.REPLIES),
-                metrics.value(Counter.LATE_REPLIES),
-                metrics.value(Counter.SEND_FAILURES),
-                metrics.value(Counter.DISOWNED),
-                metrics.value(Counter.REPAIRS_SENT),
-                metrics.value(Counter.REPAIRS_DROPPED),
-                metrics.value(Counter.REPAIRS_FAILED));
+                sum(clients, Counter.SENDS),
+                sum(clients, Counter.RETRIES),
+                sum(clients, Counter.WRITE_BACKS),
+                sum(clients, Counter.REPLIES),
+                sum(clients, Counter.LATE_REPLIES),
+                sum(clients, Counter.SEND_FAILURES),
+                sum(clients, Counter.DISOWNED),
+                sum(clients, Counter.REPAIRS_SENT),
+                sum(clients, Counter.REPAIRS_DROPPED),
+                sum(clients, Counter.REPAIRS_FAILED));
     }
 
     // ---- of replies

@@ -27,8 +27,11 @@ public interface ReplicaView {
     /** {@return what has happened since {@link #startMeasuring}, as far as the recorded intervals have ended} */
     ReplicaSummary summary();
 
-    /** {@return the client's counters, by name} */
+    /** {@return the sums of the clients' counters, by name} */
     Map<String, Object> counters();
+
+    /** {@return how many rounds on atomic keys the clients have lost to a rival so far} */
+    long conflicts();
 
     /** {@return how each node fares now} */
     List<NodeStatus> nodes();

@@ -85,13 +85,15 @@ public final class Warming {
             return null;
         }
         final Schedule schedule = load.schedule().atRate(isRaised ? OWN_RATE : askedRate);
-        final int inFlight =
-                isRaised ? Math.max(load.pacers(), Math.min(OWN_IN_FLIGHT, load.maxInFlight())) : load.maxInFlight();
+        final int inFlight = isRaised
+                ? Math.max(Math.max(load.pacers(), load.clients()), Math.min(OWN_IN_FLIGHT, load.maxInFlight()))
+                : load.maxInFlight();
         return new Warming(
                 LoadPlan.builder(load.workload().forWarming(), schedule)
                         .drainNs(load.drainNs())
                         .maxInFlight(inFlight)
                         .closed(load.closed())
+                        .clients(load.clients())
                         // A backlog of the cold seconds would later be sent faster than was asked for.
                         .overload(Overload.SHED)
                         .pacers(load.pacers(), load.waiting())
@@ -112,7 +114,7 @@ public final class Warming {
      * @param stopper is given a way to end it early
      */
     public Warmed run(
-            final Target target,
+            final List<Target> clients,
             final OperationCheck check,
             final LongSupplier compilingNs,
             final Consumer<Runnable> stopper) {
@@ -123,7 +125,7 @@ public final class Warming {
         try (ReportRehearsal report = new ReportRehearsal(plan.workload().mix())) {
             for (final LoadPlan part : parts) {
                 final LoadEngine engine =
-                        new LoadEngine(part.after(writeIds), target, check, recorder, SystemNanoClock.INSTANCE);
+                        new LoadEngine(part.after(writeIds), clients, check, recorder, SystemNanoClock.INSTANCE);
                 final long sentBefore = sent;
                 stopper.accept(engine::stop);
                 final LoadResult result = engine.run(now -> {

@@ -118,6 +118,10 @@ const bytes = (count) => count < 1024 ? whole(count) + ' B'
 /** Formats seconds since the start, for data tables and the cursor's readout. */
 const clock = (seconds) => fixed(seconds, Number.isInteger(seconds) ? 0 : 1) + ' s';
 
+const CLIENT_COLUMNS = ['clients', 'conflicts', 'slowest share', 'fair share'];
+const clientCells = (clients) => [whole(clients.count), typeof clients.conflicts === 'number' ? whole(clients.conflicts) : 'not applicable',
+  fixed(100 * clients.slowestShare, 2) + '%', fixed(100 * clients.fairShare, 2) + '%'];
+
 const PERCENTILES = ['p50', 'p90', 'p99', 'p99.9', 'p99.99', 'max'];
 
 const timeCells = (times) => PERCENTILES.map((name, i) => {

@@ -7,6 +7,19 @@ const isClosed = data.sweeps[0].closed;
 const perSecond = (rate) => (rate < 100 ? decimal(rate) : whole(rate)) + '/s';
 const timeOf = (load, member) => typeof load[member] === 'number' ? ms(load[member]) : load.due > 0 ? 'unanswered' : '-';
 
+const clientsOf = (load) => load.clients ? load.clients.count : 1;
+const clientCounts = (sweep) => [...new Set(sweep.loads.map(clientsOf))];
+const allLoads = data.sweeps.flatMap((sweep) => sweep.loads);
+
+/** Where only the number of clients varies, that is the axis. Otherwise each number has a curve of its own. */
+const isByClients = data.sweeps.some((sweep) => clientCounts(sweep).length > 1)
+  && new Set(allLoads.map((load) => isClosed ? load.inFlight : load.ratePerSecond)).size === 1;
+const curves = data.sweeps.flatMap((sweep) => isByClients || clientCounts(sweep).length < 2 ? [sweep] : clientCounts(sweep).map((count, i, counts) => ({
+  ...sweep, name: (isAlone ? '' : sweep.name + ', ') + count + (count === 1 ? ' client' : ' clients'),
+  state: i === counts.length - 1 ? sweep.state : 'finished', loads: sweep.loads.filter((load) => clientsOf(load) === count),
+})));
+const isOneCurve = curves.length === 1;
+
 /** A search counts only a rate that it has confirmed, and a sweep no load that was interrupted. 0 if there is none. */
 const highestPassing = (sweep) => sweep.kind === 'search' ? sweep.maximumPerSecond || 0
   : Math.max(0, ...sweep.loads.slice(0, sweep.state === 'interrupted' ? -1 : undefined)
@@ -36,18 +49,19 @@ const result = (sweep) => {
 /** Sweeps of different workloads say little side by side. */
 const differences = () => {
   const configs = data.sweeps.map((sweep) => new Map(sweep.config));
-  const names = ['mix', 'keys', 'key-dist', 'key-size', 'value-size', 'slo'].filter((name) => new Set(configs.map((config) => config.get(name))).size > 1);
+  const names = ['mix', 'keys', 'key-dist', 'key-size', 'value-size', 'slo', 'clients']
+    .filter((name) => new Set(configs.map((config) => config.get(name) ?? (name === 'clients' ? '1' : undefined))).size > 1);
   return names.length === 0 ? null : badge('warn', 'these differ in --' + names.join(', --'));
 };
 
 const latency = () => {
   const section = card('Latency against rate', differences());
-  const rates = [...new Set(data.sweeps.flatMap((sweep) => sweep.loads.map((load) => load.ratePerSecond)))].sort((one, other) => one - other);
+  const rates = [...new Set(curves.flatMap((sweep) => sweep.loads.map((load) => load.ratePerSecond)))].sort((one, other) => one - other);
   const format = (value) => ms(value * 1e6);
   // The two ends carry only the objectives. The chart joins a line over undefined, and breaks it at null.
   const x = [rates[0] / 1.2, ...rates, rates[rates.length - 1] * 1.2];
-  const times = data.sweeps.flatMap((sweep, i) => LINES.slice(0, isAlone ? 3 : 2).map((line) => ({
-    ...line, format, colour: COLOURS[i], name: (isAlone ? '' : sweep.name + ' ') + line.name,
+  const times = curves.flatMap((sweep, i) => LINES.slice(0, isOneCurve ? 3 : 2).map((line) => ({
+    ...line, format, colour: COLOURS[i % COLOURS.length], name: (isOneCurve ? '' : sweep.name + ' ') + line.name,
     values: x.map((rate) => loadAt(sweep, rate)).map((load) => load && (load[line.member] > 0 ? load[line.member] / 1e6 : null)),
   })));
   if (extent(times.map((series) => series.values)) === null) {
@@ -56,13 +70,13 @@ const latency = () => {
   }
   const objectives = Object.entries(data.limitsNs).map(([text, ns]) =>
     ({name: 'objective ' + text, format, colour: 'red', width: 1.5, points: false, values: x.map(() => ns / 1e6)}));
-  const failed = data.sweeps.flatMap((sweep) => rates.map((rate) => loadAt(sweep, rate))).filter((load) => load && load.verdict === 'fail' && load.p99Ns > 0);
+  const failed = curves.flatMap((sweep) => rates.map((rate) => loadAt(sweep, rate))).filter((load) => load && load.verdict === 'fail' && load.p99Ns > 0);
   section.append(el('div', 'charts one', chart({
     title: 'Response time', unit: 'of all operations that were due', label: 'Response time by the requested rate.',
     xLabel: 'requested operations per second', x, range: [x[0], x[x.length - 1]], rates: true, log: true, height: 380,
     series: times.concat(objectives),
-    markers: data.sweeps.filter(highestPassing).map((sweep) =>
-      ({x: highestPassing(sweep), name: (isAlone ? 'highest passing rate' : sweep.name) + ': ' + perSecond(highestPassing(sweep))}))
+    markers: curves.filter(highestPassing).map((sweep) =>
+      ({x: highestPassing(sweep), name: (isOneCurve ? 'highest passing rate' : sweep.name) + ': ' + perSecond(highestPassing(sweep))}))
       .sort((one, other) => one.x - other.x),
     namesMarkers: true,
     places: failed.map((load) => ({x: load.ratePerSecond, y: load.p99Ns / 1e6, state: 'bad', name: ''})),
@@ -73,22 +87,25 @@ const latency = () => {
 };
 
 const concurrency = () => {
-  const counts = [...new Set(data.sweeps.flatMap((sweep) => sweep.loads.map((load) => load.inFlight)))].sort((one, other) => one - other);
-  const valuesOf = (sweep, read) => counts.map((count) => sweep.loads.find((load) => load.inFlight === count)).map((load) => load && (read(load) || null));
+  const countOf = isByClients ? clientsOf : (load) => load.inFlight;
+  const [axis, counted] = isByClients ? ['clients', 'clients'] : ['operations in flight', 'in flight'];
+  const counts = [...new Set(curves.flatMap((sweep) => sweep.loads.map(countOf)))].sort((one, other) => one - other);
+  const valuesOf = (sweep, read) => counts.map((count) => sweep.loads.find((load) => countOf(load) === count && (isClosed || load.verdict !== 'invalid'))).map((load) => load && (read(load) || null));
   const against = (title, unit, log, series) => extent(series.map((one) => one.values)) === null ? sentence(title + ': no operation succeeded.') : chart({
-    title, unit, log, series, label: title + ' by the number of operations in flight.', xLabel: 'operations in flight',
-    x: counts, range: [counts[0] / 1.2, counts[counts.length - 1] * 1.2], rates: true, height: 320, markers: [], at: (i) => whole(counts[i]) + ' in flight',
-    columns: [{name: 'in flight'}, ...series.map(({name}) => ({name}))],
+    title, unit, log, series, label: title + ' by the number of ' + axis + '.', xLabel: axis,
+    x: counts, range: [counts[0] / 1.2, counts[counts.length - 1] * 1.2], rates: true, height: 320, markers: [], at: (i) => whole(counts[i]) + ' ' + counted,
+    columns: [{name: counted}, ...series.map(({name}) => ({name}))],
     rows: counts.map((count, i) => [whole(count), ...series.map((one) => one.values[i] ? one.format(one.values[i]) : '-')]),
   });
-  card('Throughput against concurrency', differences()).append(el('div', 'charts',
-    against('Throughput', 'operations per second', false, data.sweeps.map((sweep, i) =>
-      ({name: isAlone ? 'succeeded' : sweep.name, colour: COLOURS[i], width: 3, format: perSecond, values: valuesOf(sweep, (load) => load.achievedPerSecond)}))),
-    against('Service time', 'from the send', true, data.sweeps.flatMap((sweep, i) => LINES.slice(0, 2).map((line) => ({
-      ...line, colour: COLOURS[i], name: (isAlone ? '' : sweep.name + ' ') + line.name, format: (value) => ms(value * 1e6),
+  card('Throughput against ' + (isByClients ? 'clients' : 'concurrency'), differences()).append(el('div', 'charts',
+    against('Throughput', 'operations per second', false, curves.map((sweep, i) =>
+      ({name: isOneCurve ? 'succeeded' : sweep.name, colour: COLOURS[i % COLOURS.length], width: 3, format: perSecond, values: valuesOf(sweep, (load) => load.achievedPerSecond)}))),
+    against(isClosed ? 'Service time' : 'Response time', isClosed ? 'from the send' : 'of all operations that were due', true, curves.flatMap((sweep, i) => LINES.slice(0, 2).map((line) => ({
+      ...line, colour: COLOURS[i % COLOURS.length], name: (isOneCurve ? '' : sweep.name + ' ') + line.name, format: (value) => ms(value * 1e6),
       values: valuesOf(sweep, (load) => load[line.member] / 1e6),
     }))))),
-  el('p', 'legend', 'These are service times. A closed loop sends less while its target stalls, so they hide what independent users would see.'));
+  el('p', 'legend', !isClosed ? 'Invalid loads are left out.'
+    : 'These are service times. A closed loop sends less while its target stalls, so they hide what independent users would see.'));
 };
 
 const verdictOf = (load) => {
@@ -100,16 +117,17 @@ const verdictOf = (load) => {
 const holdsUpTo = (percentile) => percentile === undefined ? 'unknown' : percentile === 100 ? 'all' : percentile === 0 ? 'none' : 'up to p' + percentile;
 
 const loads = (sweep) => card(isAlone ? 'Loads' : 'Loads of ' + sweep.name,
-  table([...[isClosed ? 'in flight' : 'rate', 'achieved', 'seconds', 'p50 ms', 'p99 ms', 'p99.9 ms', 'errors', 'times hold'].map((name) => ({name})), {name: 'verdict', text: true, wrap: true}],
+  table([...[isClosed ? 'in flight' : 'rate', 'achieved', 'seconds', 'p50 ms', 'p99 ms', 'p99.9 ms', 'errors',
+    ...(sweep.loads.some((load) => load.clients) ? CLIENT_COLUMNS : []), 'times hold'].map((name) => ({name})), {name: 'verdict', text: true, wrap: true}],
     sweep.loads.map((load) => ({
       names: 1,
       cells: [isClosed ? whole(load.inFlight) : perSecond(load.ratePerSecond), perSecond(load.achievedPerSecond), decimal(load.seconds), ...LINES.map((line) => timeOf(load, line.member)),
-        whole(load.unanswered), holdsUpTo(load.timesHoldUpTo), verdictOf(load)],
+        whole(load.unanswered), ...(load.clients ? clientCells(load.clients) : []), holdsUpTo(load.timesHoldUpTo), verdictOf(load)],
     }))),
   folded('Options', facts(sweep.config)));
 
 root.append(el('header', '', el('h1', '', data.title)));
 data.sweeps.forEach(result);
-(isClosed ? concurrency : latency)();
+(isClosed || isByClients ? concurrency : latency)();
 data.sweeps.forEach(loads);
 finish();

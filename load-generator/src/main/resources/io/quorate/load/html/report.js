@@ -313,6 +313,14 @@ const lostWrites = (section, told) => {
   }
 };
 
+const rivals = () => {
+  if (data.clients) {
+    card('Clients', facts(clientCells(data.clients).map((cell, i) => [CLIENT_COLUMNS[i], cell])),
+      el('p', 'legend', 'The clients of a generator use the same keys. A conflict is a round on an atomic key that one lost to another.'
+        + " A share is a client's part of its generator's successful operations."));
+  }
+};
+
 const trace = () => {
   const told = data.trace;
   if (!told) {
@@ -713,6 +721,7 @@ head();
 result();
 failover();
 summary();
+rivals();
 trace();
 overTime();
 percentiles();

@@ -258,6 +258,19 @@ class ReportBrowserIT {
         assertTrue(Math.min(pixels(image, LIGHT_BLUE), pixels(image, LIGHT_ORANGE)) > PIXELS_OF_LINES);
     }
 
+    @Test
+    void shouldDrawThroughputAgainstClientsWhenOnlyTheirNumberVaries() throws Exception {
+        final Path file = sweep("rivals", 1).resolve("sweep.json");
+        final String clients = "\"clients\": {\"count\": $1, \"slowestShare\": 0.031, \"fairShare\": 0.125}";
+        Files.writeString(
+                file,
+                Files.readString(file).replaceAll("\"ratePerSecond\": ([0-9])", clients + ", \"inFlight\": 8, $0"));
+        final Chromium.Opened page = opened(file.getParent());
+        assertSound(page, 2);
+        assertTrue(page.dom().contains("Throughput against clients<"));
+        assertTrue(page.dom().contains("3.10%<"));
+    }
+
     /** Its p99 grows by so many milliseconds with every 1,000 operations per second. */
     private Path sweep(final String name, final int slope) throws IOException {
         final List<String> loads = Stream.of(1, 2, 4, 8)

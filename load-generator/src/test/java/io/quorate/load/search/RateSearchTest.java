@@ -301,7 +301,7 @@ class RateSearchTest {
     }
 
     private static List<String> lines(final SweepResult result) {
-        final List<String> lines = new ArrayList<>(List.of(SweepText.header()));
+        final List<String> lines = new ArrayList<>(List.of(SweepText.header(false)));
         for (final Probe probe : result.probes()) {
             lines.add(SweepText.row(probe));
         }

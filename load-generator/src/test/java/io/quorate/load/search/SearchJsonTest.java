@@ -111,7 +111,8 @@ class SearchJsonTest {
                 Probe.Verdict.PASS,
                 Probe.Early.NO,
                 null,
-                LoadVerdict.ALL_TIMES);
+                LoadVerdict.ALL_TIMES,
+                null);
     }
 
     private static SearchPlan plan() {

@@ -16,6 +16,7 @@ import io.quorate.transport.inprocess.EmbeddedNode;
 import io.quorate.transport.inprocess.FaultPlan;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -56,7 +57,7 @@ class ReplicaClusterTest {
         // So that there is something which must not count.
         putAndGet("warm-up");
         slow(2);
-        events.startMeasuring(client, 0);
+        events.startMeasuring(List.of(client), 0);
         putAndGet("k");
 
         final ReplicaSummary summary = summaryOfClosed();
@@ -102,7 +103,7 @@ class ReplicaClusterTest {
     @Test
     void shouldNameTheSlowNodeAsLastAndNotAsDecider() {
         slow(2);
-        events.startMeasuring(client, 0);
+        events.startMeasuring(List.of(client), 0);
         putAndGet("k");
 
         final ReplicaSummary summary = summaryOfClosed();
@@ -124,7 +125,7 @@ class ReplicaClusterTest {
 
     @Test
     void shouldShowFailuresAndOutageOfANodeThatWasDown() throws InterruptedException {
-        events.startMeasuring(client, 0);
+        events.startMeasuring(List.of(client), 0);
         final EmbeddedNode killed = cluster.node(1);
         killed.crash();
         assertTrue(lost.await(30, TimeUnit.SECONDS), "the loss of the node went unnoticed");
@@ -181,7 +182,7 @@ class ReplicaClusterTest {
     private ReplicaSummary summaryOfClosed() {
         client.close();
         recorder.endInterval(interval -> {});
-        return events.summary(client);
+        return events.summary(List.of(client));
     }
 
     private Map<String, Histogram> recorded() {

@@ -20,6 +20,7 @@ import io.quorate.load.workload.ValueStamp;
 import io.quorate.load.workload.Workload;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,7 +63,7 @@ class WarmingTest {
         final Warming warming = Warming.before(load("100"), Warming.Owner.USER, Duration.ofSeconds(2));
         assertNotNull(warming);
 
-        final Warmed warmed = warming.run(new NoOpTarget(), OperationCheck.NONE, System::nanoTime, stop -> {});
+        final Warmed warmed = warming.run(List.of(new NoOpTarget()), OperationCheck.NONE, System::nanoTime, stop -> {});
 
         assertFalse(warmed.isSteady());
         assertEquals(200, warmed.operations());

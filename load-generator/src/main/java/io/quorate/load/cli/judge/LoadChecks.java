@@ -108,6 +108,9 @@ public final class LoadChecks {
         this.values = workload.mix().hasPlainKeys()
                 ? CheckOptions.create(mode, workload, followedKeys, target.promise(), log, System.nanoTime())
                 : null;
+        if (values != null && plan.clients() > 1) {
+            values.clientsShareKeys();
+        }
         if (values != null && workload.hasTtls() && target.hasTtls()) {
             values.valuesExpire(target.eviction() != Eviction.NONE);
             if (workload.ttlMs() > 0) {

@@ -11,6 +11,7 @@ import io.quorate.load.report.ReplicaTable;
 import io.quorate.load.report.SummaryText;
 import io.quorate.load.target.ReplicaView;
 import io.quorate.target.NodeReporter;
+import io.quorate.target.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -25,8 +26,10 @@ public final class NodeRemarks {
     public NodeRemarks(final LoadSession session, final RunEvents events) {
         this.replicas = session.replicas();
         this.nodes = events.nodes();
-        if (session.target() instanceof NodeReporter reporter) {
-            reporter.reportTo(nodes);
+        for (final Target client : session.clients()) {
+            if (client instanceof NodeReporter reporter) {
+                reporter.reportTo(nodes);
+            }
         }
     }
 

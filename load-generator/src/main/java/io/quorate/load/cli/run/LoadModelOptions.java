@@ -56,6 +56,11 @@ final class LoadModelOptions {
         return closed == null ? ofOpenLoop : (int) LoadPlan.partOf(closed, shard.number(), shard.of());
     }
 
+    /** {@return the lowest in-flight cap of any shard, so that all accept the same options} */
+    int leastInFlight(final int ofOpenLoop) {
+        return closed == null ? ofOpenLoop : closed / shard.of();
+    }
+
     /** Checks the options before anything is opened. */
     void check() {
         shard.check();

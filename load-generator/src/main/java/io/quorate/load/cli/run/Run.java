@@ -4,6 +4,7 @@ import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.EarlierWrites;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.cli.judge.CheckOptions;
+import io.quorate.load.cli.judge.ConflictCount;
 import io.quorate.load.cli.judge.InitialValues;
 import io.quorate.load.cli.judge.LoadChecks;
 import io.quorate.load.cli.judge.NodeRemarks;
@@ -32,6 +33,7 @@ import io.quorate.load.live.LiveMetrics;
 import io.quorate.load.meet.Meeting;
 import io.quorate.load.record.Outage;
 import io.quorate.load.record.RunRecorder;
+import io.quorate.load.report.ClientShares;
 import io.quorate.load.report.CounterText;
 import io.quorate.load.report.HealthText;
 import io.quorate.load.report.ObjectiveText;
@@ -317,9 +319,10 @@ final class Run {
             final HealthRecorder feed = new HealthRecorder(health);
             report.alsoRecords(feed);
             report.generator(feed::columns);
+            final ConflictCount conflicts = new ConflictCount(session);
             final LoadEngine engine = new LoadEngine(
                     warmed == null ? plan : plan.after(warmed.writeIds()),
-                    session.target(),
+                    session.clients(),
                     checks.ofOperations(),
                     recorder,
                     SystemNanoClock.INSTANCE);
@@ -331,6 +334,7 @@ final class Run {
             }
             timed.start(engine.startNs());
             final LoadResult result = engine.run(now -> {
+                conflicts.second(now);
                 second(report, nodes, health, warmth, now);
                 if (metrics != null) {
                     metrics.update(now, checks.violations());
@@ -340,7 +344,8 @@ final class Run {
                     result,
                     health.summary(),
                     warmth.end(warmed, result.measuredNs()),
-                    recorder.outages(engine.startNs(), engine.startNs() + plan.warmupNs() + result.measuredNs()));
+                    recorder.outages(engine.startNs(), engine.startNs() + plan.warmupNs() + result.measuredNs()),
+                    ClientShares.of(plan, engine.succeededByClient(), conflicts.count()));
             return finish(report, session, checks, nodes, timed, ending);
         }
     }
@@ -368,7 +373,8 @@ final class Run {
     }
 
     /** What is known when the load has ended. */
-    private record Ending(LoadResult result, HealthSummary health, Warmth warmth, List<Outage> outages) {}
+    private record Ending(
+            LoadResult result, HealthSummary health, Warmth warmth, List<Outage> outages, ClientShares clients) {}
 
     private int finish(
             final RunReport report,
@@ -392,6 +398,10 @@ final class Run {
         if (isCutShort(result)) {
             remarks.add("--duration=" + config.get("duration") + " ended the load before --ops=" + plan.operations()
                     + " were reached: raise it, or leave it out");
+        }
+        if (plan.clients() > 1) {
+            report.section(ClientShares.MEMBER, ending.clients().members());
+            remarks.add(ending.clients().line());
         }
         final ReplicaView replicas = session.replicas();
         more.addAll(remarks);

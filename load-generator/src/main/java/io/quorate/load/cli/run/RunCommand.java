@@ -164,6 +164,8 @@ public final class RunCommand implements Callable<Integer> {
         trace.check(load);
         meet.check(loop.shard(), startAt != null);
         options.check(inFlight());
+        options.clients().requireOneCount();
+        options.clients().check(loop.leastInFlight(load.maxInFlight()), loop.isClosed());
         load.checkRate("--rate", rate);
         load.checkDuration("--duration", duration);
         if (operations != null && operations < 1) {

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.search;
 
+import io.quorate.load.cli.judge.ConflictCount;
 import io.quorate.load.cli.judge.LoadChecks;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.engine.LoadEngine;
@@ -12,6 +13,7 @@ import io.quorate.load.health.GeneratorHealth;
 import io.quorate.load.health.Stalls;
 import io.quorate.load.record.Outage;
 import io.quorate.load.record.RunRecorder;
+import io.quorate.load.report.ClientShares;
 import io.quorate.load.report.CounterText;
 import io.quorate.load.report.RunSummary;
 import io.quorate.load.report.Verdict;
@@ -57,7 +59,7 @@ final class EngineProber implements Prober {
     }
 
     private final LoadSession session;
-    private final CountingTarget target;
+    private final List<CountingTarget> clients;
     private final OperationCheck check;
     private final Planner planner;
     private final Workload workload;
@@ -68,6 +70,7 @@ final class EngineProber implements Prober {
     private final List<Outage> outages = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
     private int number;
+    private int usedClients;
 
     /** Each load goes on where the one before has ended, so that no key is inserted twice. */
     private long operations;
@@ -85,13 +88,23 @@ final class EngineProber implements Prober {
             final Planner planner,
             final @Nullable Warmed warmed) {
         this.session = session;
-        this.target = new CountingTarget(session.target());
+        this.clients = session.clients().stream().map(CountingTarget::new).toList();
+        this.usedClients = clients.size();
         this.check = checks.ofOperations();
         this.planner = planner;
         this.workload = first.workload();
         this.maxInFlight = first.maxInFlight();
         this.warmed = warmed;
         checks.loadBegins(startNs);
+    }
+
+    /** Sends the next loads by so many clients. The others stay connected. */
+    void useClients(final int count) {
+        usedClients = count;
+    }
+
+    private String withClients() {
+        return clients.size() > 1 ? " with --clients=" + usedClients : "";
     }
 
     /** Stops the current load. The caller must prevent further ones. */
@@ -107,7 +120,7 @@ final class EngineProber implements Prober {
         return run(
                 next(rate, measure, maxInFlight).build(),
                 stop,
-                remark -> remarks.add("at " + SearchText.rate(rate) + ", " + remark));
+                remark -> remarks.add("at " + SearchText.rate(rate) + withClients() + ", " + remark));
     }
 
     /** Runs a closed loop, once nothing of earlier loads is in flight. */
@@ -116,30 +129,33 @@ final class EngineProber implements Prober {
         return run(
                 next(1, measure, inFlight).closed(true).build(),
                 (soFar, backlog) -> false,
-                remark -> remarks.add("at " + inFlight + " in flight, " + remark));
+                remark -> remarks.add("at " + inFlight + " in flight" + withClients() + ", " + remark));
     }
 
     private LoadPlan.Builder next(final double rate, final Duration measure, final int inFlight) {
         return planner.plan(
-                workload.skipping(operations).after(operations + (warmed == null ? 0 : warmed.writeIds())),
-                number++,
-                rate,
-                measure,
-                inFlight);
+                        workload.skipping(operations).after(operations + (warmed == null ? 0 : warmed.writeIds())),
+                        number++,
+                        rate,
+                        measure,
+                        inFlight)
+                .clients(usedClients);
     }
 
     private ProbeResult run(final LoadPlan plan, final EarlyStop stop, final Consumer<String> onRemark) {
         final RunRecorder recorder = new RunRecorder();
         final WarmthWatch warmth = new WarmthWatch(plan, session::compilingNs);
         final BusiestThread busiest = new BusiestThread();
+        final ConflictCount conflicts = new ConflictCount(session);
         try (GeneratorHealth health = GeneratorHealth.start()) {
-            final LoadEngine engine = new LoadEngine(plan, target, check, recorder, clock);
+            final LoadEngine engine = new LoadEngine(plan, clients, check, recorder, clock);
             running = engine;
             if (session.isStopped()) {
                 engine.stop();
             }
             warmth.startMeasuring();
             final LoadResult result = engine.run(now -> {
+                conflicts.second(now);
                 second(plan, engine, recorder, now, stop);
                 health.sample();
                 busiest.sample();
@@ -167,7 +183,8 @@ final class EngineProber implements Prober {
                     doubt(summary.verdict()),
                     session.isStopped(),
                     summary.judgedBy(List.of()).timesHoldUpTo(),
-                    Stalls.of(result.lateness()).plus(Stalls.of(health.summary().hiccups())));
+                    Stalls.of(result.lateness()).plus(Stalls.of(health.summary().hiccups())),
+                    clients.size() > 1 ? ClientShares.of(plan, engine.succeededByClient(), conflicts.count()) : null);
         }
     }
 
@@ -243,7 +260,7 @@ final class EngineProber implements Prober {
     /** Returns false if operations are still in flight after a minute. */
     private boolean awaitRest() {
         final long restUntilNs = clock.nanoTime() + LONGEST_REST_NS;
-        while (target.underWay() > 0 && !session.isStopped()) {
+        while (clients.stream().anyMatch(client -> client.underWay() > 0) && !session.isStopped()) {
             if (clock.nanoTime() - restUntilNs >= 0) {
                 return false;
             }

@@ -105,7 +105,9 @@ abstract class ProbeCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws InterruptedException {
         ofRun.check();
-        options.check(closedLoops().stream().min(Integer::compare).orElse(maxInFlight()));
+        final int leastInFlight = closedLoops().stream().min(Integer::compare).orElse(maxInFlight());
+        options.check(leastInFlight);
+        options.clients().check(leastInFlight, !closedLoops().isEmpty());
         final Workload planned = options.newWorkload();
         final Loads loads = loads(planned.mix());
         final Map<String, @Nullable Object> decided = options.decided(planned);
@@ -270,7 +272,8 @@ abstract class ProbeCommand implements Callable<Integer> {
             final Shown shown = new Shown(
                     spec.commandLine().getOut(),
                     csv,
-                    closedLoops().isEmpty() ? ProbeCsv.HEADER : ProbeCsv.CLOSED_HEADER);
+                    (closedLoops().isEmpty() ? ProbeCsv.HEADER : ProbeCsv.CLOSED_HEADER)
+                            + (options.clients().most() > 1 ? ProbeCsv.CLIENT_COLUMNS : ""));
             final LoadVerdict verdict = work.run(shown);
             final int exitCode = verdict.exitCode();
             final int ifUnsaved = verdict.with(Trouble.UNWRITTEN_FILES, 1).exitCode();

@@ -125,13 +125,17 @@ public final class SearchCommand extends ProbeCommand {
 
     @Override
     Loads loads(final Mix mix) {
+        options.clients().requireOneCount();
         options.load().checkRate("--from", from);
         options.load().checkRate("--max", max);
         final SearchPlan plan = plan(mix);
         return (prober, shown) -> {
             final AtomicInteger number = new AtomicInteger();
             final SearchResult result = new RateSearch(
-                            plan, prober, each -> shown.probe(each, SearchText.line(number.incrementAndGet(), each)))
+                            plan,
+                            prober,
+                            each -> shown.probe(
+                                    each, SearchText.line(number.incrementAndGet(), each) + SearchText.clients(each)))
                     .run();
             shown.outcome(SearchJson.members(result));
             SearchText.conclusion(result).forEach(shown::line);

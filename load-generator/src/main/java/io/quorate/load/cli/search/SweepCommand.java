@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  quorate sweep --target quorate://a:7001,b:7001,c:7001 --rates 1k,2k,5k",
             "  quorate sweep --target redis://127.0.0.1:6379 --closed 1,8,64,512",
+            "  quorate sweep --mix increment=1 --keys 1 --closed 32 --clients 1,4,16",
             "  quorate sweep --rates 1k..50k/log10 --duration 30s --slo 'p99<10ms'      10 rates, evenly"
                     + " spaced on a logarithmic scale",
             "",
@@ -127,11 +128,22 @@ public final class SweepCommand extends ProbeCommand {
         checkLength("--settle", settle);
         final List<Objective> parsed = options.objectives(objectives, mix);
         return (prober, shown) -> {
-            (rates == null ? SweepText.closedHeader() : List.of(SweepText.header())).forEach(shown::line);
+            final boolean hasClients = options.clients().most() > 1;
+            (rates == null ? SweepText.closedHeader(hasClients) : List.of(SweepText.header(hasClients)))
+                    .forEach(shown::line);
             final Consumer<Probe> show = each -> shown.probe(each, SweepText.row(each));
-            final SweepResult result = rates == null
-                    ? ClosedSweep.run(closedLoops(), parsed, inFlight -> prober.probeClosed(inFlight, duration), show)
-                    : new Sweep(parsedRates, parsed, duration, settle, prober, show).run();
+            SweepResult result = new SweepResult(List.of(), null, false);
+            for (final int clients : options.clients().counts()) {
+                prober.useClients(clients);
+                result = result.followedBy(
+                        rates == null
+                                ? ClosedSweep.run(
+                                        closedLoops(), parsed, inFlight -> prober.probeClosed(inFlight, duration), show)
+                                : new Sweep(parsedRates, parsed, duration, settle, prober, show).run());
+                if (result.reason() != null) {
+                    break;
+                }
+            }
             shown.outcome(SearchJson.members(result));
             if (result.reason() != null) {
                 shown.line("why " + result.reason());

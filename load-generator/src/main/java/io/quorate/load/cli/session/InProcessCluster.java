@@ -27,6 +27,9 @@ final class InProcessCluster implements QuorateTarget.Cluster {
 
     @Override
     public QuorateClient connect(final ClientListener listener) {
+        if (cluster != null) {
+            return clients.connect(cluster, listener);
+        }
         say.accept("starting " + LocalCluster.NODES + " nodes inside this program");
         final ConnectionOptions reach = clients.options().reach();
         final EmbeddedClusterBuilder builder = EmbeddedCluster.builder()

@@ -55,6 +55,7 @@ public final class LoadSession implements AutoCloseable {
     private final boolean isLasting;
     private final boolean isGuarded;
     private final boolean mustFit;
+    private final OpenClients clients;
     private final Target target;
     private final Compilers compilers;
     private SpaceWatch space = SpaceWatch.none();
@@ -80,8 +81,10 @@ public final class LoadSession implements AutoCloseable {
         this.interruption = Interruption.listen(output::say);
         final TargetOpener opener =
                 new TargetOpener(spec, client, Math.max(maxInFlight, PRELOAD_CONCURRENCY), output::say);
-        this.target = interruption.whileOpening(
-                () -> opener.open(options.target(), workload, events, logs), INTERRUPTED_EARLY);
+        this.clients = interruption.whileOpening(
+                () -> opener.openClients(options.target(), options.clients().most(), workload, events, logs),
+                INTERRUPTED_EARLY);
+        this.target = clients.all().get(0);
         this.compilers = Compilers.with(target instanceof QuorateTarget own ? own.processIds() : List.of());
         final String facts = TargetText.line(target);
         if (!facts.isEmpty()) {
@@ -89,7 +92,12 @@ public final class LoadSession implements AutoCloseable {
         }
     }
 
-    /** {@return the target} */
+    /** {@return all clients of the target} */
+    public List<Target> clients() {
+        return clients.all();
+    }
+
+    /** {@return the target, by its first client} */
     public Target target() {
         return target;
     }
@@ -271,7 +279,7 @@ public final class LoadSession implements AutoCloseable {
         }
         output.say("warming until speed and JIT compilation are steady, for at most "
                 + TimeUnit.NANOSECONDS.toSeconds(warming.plan().totalNs()) + " s");
-        final Warmed warmed = warming.run(target, check, compilers::busyNs, this::onStop);
+        final Warmed warmed = warming.run(clients(), check, compilers::busyNs, this::onStop);
         requireSpace();
         if (interruption.isRequested()) {
             throw new CommandFailure(ExitCode.INTERRUPTED, INTERRUPTED_EARLY);
@@ -298,6 +306,6 @@ public final class LoadSession implements AutoCloseable {
     @Override
     public void close() {
         space.close();
-        target.close();
+        clients.close();
     }
 }

@@ -37,6 +37,9 @@ final class LocalCluster implements QuorateTarget.Cluster {
 
     @Override
     public QuorateClient connect(final ClientListener listener) throws InterruptedException {
+        if (nodes != null) {
+            return connect(nodes, certificates == null ? null : certificates.files(), listener);
+        }
         say.accept("starting " + NODES + " nodes on this machine");
         final LocalNodes started;
         final GrpcTls tls;
@@ -54,6 +57,11 @@ final class LocalCluster implements QuorateTarget.Cluster {
         }
         nodes = started;
         say.accept("nodes " + String.join(", ", started.addresses()) + ", processes " + started.processIds());
+        return connect(started, tls, listener);
+    }
+
+    private QuorateClient connect(
+            final LocalNodes started, final @Nullable GrpcTls tls, final ClientListener listener) {
         // The nodes are known to be up, so allow a long timeout: on a busy machine this JVM is slow to connect.
         final Duration dialTimeout = clients.options().reach().dialTimeout();
         return clients.connect(

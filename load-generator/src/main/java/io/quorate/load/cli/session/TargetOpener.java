@@ -93,6 +93,19 @@ public final class TargetOpener {
         }
     }
 
+    /** Opens a target in the same way, with so many clients. */
+    OpenClients openClients(
+            final TargetName name, final int count, final Workload workload, final TargetEvents events, final Path logs)
+            throws InterruptedException {
+        final Target first = open(name, workload, events, logs);
+        return OpenClients.beside(first, count, () -> switch (name.kind()) {
+            case SERVERS, LOCAL, IN_PROCESS -> ((QuorateTarget) first).sibling();
+            case PLUGIN -> name.plugin(spec, clients.options(), maxInFlight, events);
+            // These have no connections, and a second one would be another server.
+            case NO_OP, SIMULATED -> first;
+        });
+    }
+
     /** While a plugin connects, no run records events yet, and its warnings say what will not be checked. */
     private TargetEvents showingWarnings(final TargetEvents events, final AtomicBoolean isOpening) {
         return (kind, node, detail) -> {
@@ -237,10 +250,9 @@ public final class TargetOpener {
 
     private QuorateTarget.Cluster servers(final TargetName name) {
         final ConnectionOptions reach = clients.options().reach();
-        final QuorateTarget.Cluster connection = listener -> {
-            say.accept("connecting to " + name.text());
-            return clients.connect(name.text(), reach.dialTimeout(), listener);
-        };
+        say.accept("connecting to " + name.text());
+        final QuorateTarget.Cluster connection =
+                listener -> clients.connect(name.text(), reach.dialTimeout(), listener);
         return reach.transportKind() == TransportKind.REDIS
                 ? new RedisReplicas(connection, reach.redisServers())
                 : new NodeReplicas(connection, () -> clients.connectForSpace(name.text()));

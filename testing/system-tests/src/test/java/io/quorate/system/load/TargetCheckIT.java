@@ -79,6 +79,43 @@ class TargetCheckIT {
         }
     }
 
+    @Test
+    void shouldFindNothingWrongWhenClientsShareKeysOnRedis() throws Exception {
+        assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
+        try (ServerProcess redis = RedisServers.start(temp)) {
+            assertSoundWithClients(url(redis));
+
+            final String connections = RedisServers.call(redis, "INFO stats")
+                    .replaceFirst("(?s).*total_connections_received:([0-9]+).*", "$1");
+            assertTrue(Integer.parseInt(connections) > 8, connections);
+        }
+    }
+
+    @Test
+    void shouldFindNothingWrongWhenClientsShareKeysOnEtcd() throws Exception {
+        assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
+        try (ServerGroup etcd = EtcdServers.start(1, temp, "http")) {
+            assertSoundWithClients("etcd://" + etcd.addresses().get(0));
+        }
+    }
+
+    private void assertSoundWithClients(final String url) throws IOException, InterruptedException {
+        try (PluginRun run = PluginRun.start(
+                temp,
+                url,
+                "--clients=8",
+                "--keys=1",
+                "--mix=get=1,put=1,cas=1,increment=1",
+                "--rate=500",
+                "--ops=400",
+                "--warmup=0s",
+                "--timeout=30s")) {
+            assertEquals(0, Json.number(run.check(), "violations"));
+            assertTrue(Json.number(Json.object(Files.readString(temp.resolve("run/run.json"))), "clients/succeeded/7")
+                    > 0);
+        }
+    }
+
     private static String port(final ServerProcess server) {
         return server.addresses().get(0).replaceFirst(".*:", "");
     }

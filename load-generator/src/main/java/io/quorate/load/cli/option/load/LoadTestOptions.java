@@ -44,6 +44,9 @@ public final class LoadTestOptions {
     private PacingOptions load;
 
     @Mixin
+    private ClientCountOption clients;
+
+    @Mixin
     private WorkloadOptions workload;
 
     @Mixin
@@ -55,6 +58,11 @@ public final class LoadTestOptions {
     /** {@return the options of the client} */
     public ClientOptions client() {
         return client;
+    }
+
+    /** {@return how many clients send the load} */
+    public ClientCountOption clients() {
+        return clients;
     }
 
     /** {@return the target} */
@@ -152,7 +160,8 @@ public final class LoadTestOptions {
     /** {@return a plan for the workload with so many operations in flight} */
     public LoadPlan.Builder plan(
             final Workload planned, final Schedule schedule, final Duration duration, final int inFlight) {
-        return load.plan(planned, schedule, duration, TargetRules.drain(client), inFlight);
+        return load.plan(planned, schedule, duration, TargetRules.drain(client), inFlight)
+                .clients(clients.most());
     }
 
     /** Parses objectives, in order. An invalid one, or one for an operation that is not in the mix, is a usage error. */
