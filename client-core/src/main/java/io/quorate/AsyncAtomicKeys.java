@@ -599,7 +599,7 @@ public final class AsyncAtomicKeys {
     }
 
     /**
-     * Returns a rate limiter with the options of this view. It keeps one counter per key, as the atomic key {@code name/key}.
+     * Returns a rate limiter with the options of this view. It counts in atomic keys such as {@code name/60000ms/key}.
      *
      * @param name the prefix of its keys; not empty, and without a slash
      * @param limit the permits per key and window; 1 or more

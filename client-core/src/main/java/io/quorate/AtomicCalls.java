@@ -310,7 +310,7 @@ record AtomicCalls(
         }
     }
 
-    /** A class, since a field would make every call larger. */
+    /** A subclass, so that other calls do not pay for its field. */
     private final class ShareCaller<T> extends Caller<T> {
         private final SpaceShare share;
 

@@ -21,7 +21,7 @@ record LimiterCalls(AtomicCalls keys, WindowLimit limit, RateLimiter.Fallback fa
     static LimiterCalls of(final AtomicCalls keys, final String name, final long limit, final Duration window) {
         if (name.isEmpty() || name.contains("/")) {
             throw new IllegalArgumentException("name=\"" + name
-                    + "\" must not be empty or have a /, so that no two limiters share a key: use a name like logins");
+                    + "\" must not be empty or have a /, so that no two names share a key: use a name like logins");
         }
         if (limit < 1) {
             throw new IllegalArgumentException("limit=" + limit + " must be 1 or more: pass the permits of one window");
@@ -71,7 +71,7 @@ record LimiterCalls(AtomicCalls keys, WindowLimit limit, RateLimiter.Fallback fa
 
     /** Each call makes its own change, with its own deadline. Those of one key share their rounds. */
     CallFuture<RateLimitResult> ask(final String key, final long permits) {
-        final byte[] counter = keys.key(limit.name() + '/' + key);
+        final byte[] counter = keys.key(limit.name() + '/' + limit.windowMs() + "ms/" + key);
         final Allowance allowance = allowanceOf(key);
         final PermitRequest request = allowance.newRequest(permits);
         final ManagedFuture<RateLimitResult> future =

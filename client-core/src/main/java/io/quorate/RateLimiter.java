@@ -14,7 +14,7 @@ import io.quorate.call.internal.BlockingCalls;
  * first call, so twice the limit can pass around its end.
  *
  * <p><b>Cost.</b> Once a client knows that a window is used up, it refuses without a request. For a busy key it takes permits ahead, in blocks.
- * What it does not use is lost, so a window may refuse early: without failures, not before it has allowed 88% of the limit.
+ * What it does not use is lost, so a window may refuse early: without failures, no call that fits into 88% of the limit.
  *
  * <p><b>Threads.</b> Immutable and thread-safe. Calls block like those of {@link AtomicKeys}. Limiters of one client with the same settings share
  * what they know.
@@ -23,7 +23,7 @@ import io.quorate.call.internal.BlockingCalls;
  */
 public final class RateLimiter {
 
-    /** What a call gets if it finds no quorum in time, or no space or capacity. Other errors are always thrown. */
+    /** What a call gets if it times out, finds no quorum or no space, or exceeds the client's limits. Other errors are always thrown. */
     public enum Fallback {
         /** The exception. */
         THROW,

@@ -87,10 +87,11 @@ public interface ReplicaConnection {
      * Whether it passes on every kind of request to a Quorate node, and lets the node {@linkplain ReplicaRequest#mayBeHeld hold one}
      * without delaying the others. If not, rivals for an atomic key pause at random instead of queueing.
      *
+     * @param kind the kind of the held request
      * @return false by default
      * @since 0.7.0
      */
-    default boolean carriesHeldRequests() {
+    default boolean carriesHeld(final byte kind) {
         return false;
     }
 

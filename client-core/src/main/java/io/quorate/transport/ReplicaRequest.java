@@ -49,7 +49,7 @@ public interface ReplicaRequest {
 
     /**
      * A {@link #PREPARE} that the replica holds while another client's round is open. Sent only on a connection that
-     * {@linkplain ReplicaConnection#carriesHeldRequests() carries held requests}. {@code proto/STREAM.md} has its fields.
+     * {@linkplain ReplicaConnection#carriesHeld carries it}. {@code proto/STREAM.md} has its fields.
      *
      * @since 0.7.0
      */

@@ -30,6 +30,7 @@ final class KeyQueue {
     static final int CAPACITY = 1_024;
 
     private static final Logger LOG = LoggerFactory.getLogger(KeyQueue.class);
+    private static final int EXPIRED_BEFORE_REJOIN = 3;
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_HOLD_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -57,6 +58,11 @@ final class KeyQueue {
     private @Nullable TurnRequest turn;
     private Progress progress = Progress.PREPARING;
     private long turnEndsNs;
+
+    /** How many turns have lately reached their limit, and when the last one did. */
+    private int expiredCount;
+
+    private long expiredNs;
 
     /** The highest ballot that has had a turn or an accept. One up to this has nothing to wait for. */
     private Version served = Version.NONE;
@@ -121,8 +127,10 @@ final class KeyQueue {
         dropEarlier(request.ballot());
         if (isClosed()) {
             decline(request, TurnFields.CLOSED);
-        } else if (waiting.size() >= CAPACITY || !request.tryEnter()) {
+        } else if (waiting.size() >= CAPACITY) {
             decline(request, TurnFields.FULL);
+        } else if (!request.tryEnter()) {
+            decline(request, TurnFields.CLOSED);
         } else {
             int place = waiting.size();
             while (place > 0 && waiting.get(place - 1).ballot().compareTo(request.ballot()) > 0) {
@@ -175,8 +183,8 @@ final class KeyQueue {
         return request;
     }
 
-    void withdraw(final Version ballot) {
-        drop(request -> request.ballot().equals(ballot));
+    void withdraw(final Version ballot, final boolean onlyIfWaiting) {
+        drop(request -> request.ballot().equals(ballot) && !(onlyIfWaiting && request == turn));
         proceed();
     }
 
@@ -276,21 +284,28 @@ final class KeyQueue {
             }
             isActing = true;
         }
-        try {
-            for (Runnable action = nextAction(); action != null; action = nextAction()) {
+        for (Runnable action = nextAction(); action != null; action = nextAction()) {
+            try {
                 action.run();
+            } catch (final RuntimeException | Error fault) {
+                // The caller's own request may be answered already, so it must not see this.
+                LOG.error("the queue of an atomic key continues after a fault", fault);
             }
-        } catch (final RuntimeException | Error fault) {
-            synchronized (this) {
-                isActing = false;
-                hasTick = false;
-            }
-            // The caller's own request may be answered already, so it must not see this.
-            LOG.error("the queue of an atomic key continues after a fault", fault);
         }
     }
 
     private synchronized @Nullable Runnable nextAction() {
+        // First, so that a lack of memory does not leave the queue without a thread.
+        isActing = false;
+        final Runnable action = decide();
+        isActing = action != null;
+        return action;
+    }
+
+    private @Nullable Runnable decide() {
+        if (turn != null && !waiting.isEmpty() && isFree()) {
+            expireTurn();
+        }
         if (!actions.isEmpty()) {
             return actions.remove();
         }
@@ -306,8 +321,18 @@ final class KeyQueue {
             tickNs = dueNs;
             return () -> held.at(dueNs, () -> onTick(dueNs));
         }
-        isActing = false;
         return null;
+    }
+
+    /** Clients often die together, and each would cost a whole turn. So all have to join anew, which only the living do. */
+    private void expireTurn() {
+        turn = null;
+        expiredCount = held.nowNs() - expiredNs < IDLE_NS ? expiredCount + 1 : 1;
+        expiredNs = held.nowNs();
+        if (expiredCount >= EXPIRED_BEFORE_REJOIN) {
+            expiredCount = 0;
+            declineWaiting(request -> true, TurnFields.SHARED);
+        }
     }
 
     private void onTick(final long dueNs) {

@@ -2,7 +2,6 @@ package io.quorate.node;
 
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.fields.TurnFields;
-import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -36,11 +35,11 @@ final class KeyQueues {
             queue = make(exchange);
         }
         if (request.kind() == ReplicaRequest.WITHDRAW) {
-            final Version ballot = TurnRequest.ballotOf(request);
+
             if (queue != null) {
-                queue.withdraw(ballot);
+                queue.withdraw(TurnRequest.ballotOf(request), (request.writerId() & TurnFields.ONLY_IF_WAITING) != 0);
             }
-            answer.completeWithPromise(ballot.timestamp(), ballot.writerId());
+            answer.completeWithPromise(request.timestamp(), request.writerId());
         } else if (queue != null) {
             queue.serve(new TurnRequest(queue, request, exchange, answer, held));
         } else if (request.kind() == ReplicaRequest.QUEUED_PREPARE) {

@@ -154,14 +154,34 @@ public final class StorageNode implements AutoCloseable {
                 | (takesShortSets ? NodeFeature.SHORT_SETS.bit() : 0);
     }
 
-    /** A refusal, not an overload: it must cause no retry, and say nothing of the node's health. */
-    private boolean admitsShare(final ReplicaRequest request, final NodeReply reply) {
+    private void serveWithinShare(final ReplicaRequest request, final NodeReply reply) {
         final SpaceShare share = SpaceShare.of(request.flags());
+        final AtomicExchange exchange =
+                new AtomicExchange(engine, store.ballots(), store.due(), contested, request, reply);
         if (share == null || share.hasSpace(engine.usedBytes(), engine.allowedBytes())) {
-            return true;
+            queues.serve(request, exchange, reply);
+            return;
         }
-        reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_OVERLOADED, share.refusal(space()));
-        return false;
+        // A refusal, not an overload: it must cause no retry, and say nothing of the node's health.
+        final Runnable refuse =
+                () -> reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_OVERLOADED, share.refusal(space()));
+        if (share == SpaceShare.CACHE) {
+            refuse.run();
+            return;
+        }
+        // A flood of new keys must not switch off the limits of the others.
+        final ReplicaRequest copy = new NodeRequest().copyOf(request);
+        AtomicReserve.read(
+                engine,
+                AtomicNames.stateOf(exchange.key()),
+                state -> {
+                    if (state == null || state.length == 0) {
+                        refuse.run();
+                    } else {
+                        queues.serve(copy, exchange, reply);
+                    }
+                },
+                refuse);
     }
 
     /** An old client may repair a plain key with a reserved name. Storing it would raise the folder's format. */
@@ -206,16 +226,12 @@ public final class StorageNode implements AutoCloseable {
         if (!checks.admitsAtomic(
                         request, reply, current.epoch, flags | SpaceShare.FLAGS | ReplicaRequest.FLAG_TAKES_TURNS)
                 || !current.admits(request, reply, false)
-                || !admitsShare(request, reply)
                 || (ReplicaRequest.mayWrite(request) && !store.clocks().admits(request, reply))) {
             return;
         }
         final String refusal = hasClusterAtomicKeys ? whyNoAtomicKeys : ATOMIC_KEYS_ARE_OFF;
         if (refusal == null) {
-            queues.serve(
-                    request,
-                    new AtomicExchange(engine, store.ballots(), store.due(), contested, request, reply),
-                    reply);
+            serveWithinShare(request, reply);
         } else {
             reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_UNSUPPORTED, refusal);
         }

@@ -50,7 +50,7 @@ final class TurnRequest {
     private int marks;
     private boolean hasEntered;
 
-    /** Of a prepare that shares a sync: the promise that its store has found. Null in it if the engine has not told. */
+    /** Of a prepare that shares a sync: the promise that its store has found. It completes with null if that is unknown. */
     private @Nullable CompletableFuture<@Nullable Version> promiseBefore;
 
     /** Of an accept that shares its sync: that future of the next prepare. */

@@ -121,8 +121,10 @@ final class InProcessConnection implements ReplicaConnection {
     }
 
     @Override
-    public boolean carriesHeldRequests() {
-        return true;
+    public boolean carriesHeld(final byte kind) {
+        // Turns run update functions on the scheduler's one thread. Without planned faults, no call may depend on that.
+        final NodePort port = transport.cluster().port(node.address());
+        return port != null && !port.faults().isNone();
     }
 
     @Override

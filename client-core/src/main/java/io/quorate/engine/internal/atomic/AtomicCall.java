@@ -7,6 +7,7 @@ import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.OperationLimits;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Proposal;
+import io.quorate.quorum.internal.atomic.Queueing;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.transport.internal.fields.SpaceShare;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +118,7 @@ public final class AtomicCall extends Proposal implements Runnable {
     }
 
     @Override
-    protected boolean mayQueue() {
-        return super.mayQueue() || handler.leavesLeaseQueue();
+    protected Queueing queueing() {
+        return handler.leavesLeaseQueue() ? Queueing.JOINS : super.queueing();
     }
 }

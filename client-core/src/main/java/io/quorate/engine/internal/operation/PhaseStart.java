@@ -178,7 +178,8 @@ public final class PhaseStart {
         int capable = 0;
         for (int replica = 0; replica < current.ring().replicaCount(ringSlot); replica++) {
             final Node node = current.node(current.ring().replica(ringSlot, replica));
-            if (node.isKnownToLack(NodeFeature.TURNS) || !node.connection().carriesHeldRequests()) {
+            if (node.isKnownToLack(NodeFeature.TURNS)
+                    || !node.connection().carriesHeld(ReplicaRequest.QUEUED_PREPARE)) {
                 return false;
             }
             capable += node.has(NodeFeature.TURNS) ? 1 : 0;

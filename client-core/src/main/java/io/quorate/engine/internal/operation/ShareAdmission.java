@@ -27,7 +27,9 @@ final class ShareAdmission {
         for (int i = 0; i < topology.ring().replicaCount(ringSlot); i++) {
             final Node node = topology.node(topology.ring().replica(ringSlot, i));
             final NodeSpace space = node.space();
-            if (space != null && !share.hasSpace(space.usedBytes(), space.allowedBytes())) {
+            // Such a node tells a new counter from one that it has, which needs no space.
+            final boolean decidesItself = share == SpaceShare.LIMITER && node.has(share.feature());
+            if (!decidesItself && space != null && !share.hasSpace(space.usedBytes(), space.allowedBytes())) {
                 return new OverloadedException(
                         node.name() + " has no space for " + share.users() + ": " + share.refusal(space),
                         ErrorDetails.PERMANENT);

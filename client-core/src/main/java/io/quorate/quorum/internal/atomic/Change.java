@@ -34,11 +34,6 @@ public interface Change {
             return this == REPEATABLE || this == BLIND;
         }
 
-        /** A condition would no longer hold after the wait, and sets and releases must not wait. */
-        boolean mayQueue() {
-            return this == CREATING || this == UPDATING || this == SETTLING || this == GET;
-        }
-
         boolean settles() {
             return this == SETTLING || this == RELEASING;
         }

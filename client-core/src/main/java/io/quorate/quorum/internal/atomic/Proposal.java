@@ -58,9 +58,8 @@ public class Proposal extends Chain.Link<Proposal> {
         return null;
     }
 
-    /** Whether it may wait in the replicas' queue. */
-    protected boolean mayQueue() {
-        return change.kind().mayQueue() && !isUrgent();
+    protected Queueing queueing() {
+        return isUrgent() ? Queueing.NEVER : Queueing.of(change.kind());
     }
 
     /** Whether it may be applied twice, as a change that goes by its owner's name. No lineage need tell its fate then. */

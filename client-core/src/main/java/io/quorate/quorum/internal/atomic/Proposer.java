@@ -7,7 +7,6 @@ import io.quorate.transport.AtomicStates;
 import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.fields.SpaceShare;
-import io.quorate.transport.internal.fields.TurnFields;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +94,7 @@ public final class Proposer implements KeyMachine {
             outbid(proposal.outbidTimestamp);
             stage = stage instanceof Stage.Active ? stage : Stage.Ready.CLEARED;
             hasNewGet = true;
-        } else if (stage instanceof Stage.Queued && !proposal.mayQueue()) {
+        } else if (stage instanceof Stage.Queued && proposal.queueing() == Queueing.NEVER) {
             stage = Stage.Ready.CLEARED;
         } else if (stage instanceof Stage.Paused pause
                 && (needsShortBackoff(proposal) || proposal.deadlineNs - pause.untilNs() <= proposal.timeoutNs / 2)) {
@@ -213,22 +212,17 @@ public final class Proposer implements KeyMachine {
     private void prepare(final @Nullable PrepareCondition condition, final KeyEffects out) {
         ownBallot = out.newBallot(outbidTimestamp);
         final List<Proposal> proposals = nextRound();
-        final Phase phase =
-                condition == null ? Phase.prepare(ownBallot, mayAllQueue()) : Phase.prepare(ownBallot, condition);
+        final Phase phase = condition == null
+                ? Phase.prepare(ownBallot, Queueing.ofAll(waiting).yields())
+                : Phase.prepare(ownBallot, condition);
         begin(phase, new Stage.Preparing(proposals, lastDeadlineNs(proposals), (Stage.Ready) stage), out);
     }
 
     private boolean canQueue(final KeyEffects out) {
-        return contention.isContended(out) && mayAllQueue() && lateNs(out) - out.nowNs() > 0 && turns.isOpen(out);
-    }
-
-    private boolean mayAllQueue() {
-        for (Proposal proposal = isIdle() ? null : waiting.first(); proposal != null; proposal = proposal.next()) {
-            if (!proposal.mayQueue()) {
-                return false;
-            }
-        }
-        return !isIdle();
+        return contention.isContended(out)
+                && Queueing.ofAll(waiting) == Queueing.JOINS
+                && lateNs(out) - out.nowNs() > 0
+                && turns.isOpen(out);
     }
 
     /** From when a turn comes too late for every change of the next round. */
@@ -245,7 +239,7 @@ public final class Proposer implements KeyMachine {
         outbid(turns.endOfQueue(out));
         ownBallot = out.newBallot(outbidTimestamp);
         final List<Proposal> proposals = nextRound();
-        final long leaveNs = Turns.leaveNs(lateNs(out), !open.isEmpty(), out);
+        final long leaveNs = turns.leaveNs(lateNs(out), !open.isEmpty(), out);
         begin(
                 turns.join(ownBallot, proposals.get(0).timeoutNs, out),
                 new Stage.Queued(proposals, lastDeadlineNs(proposals), leaveNs),
@@ -259,6 +253,8 @@ public final class Proposer implements KeyMachine {
         }
         if (stage instanceof Stage.Queued queued && out.nowNs() - queued.leaveNs() < 0) {
             out.wakeAt(queued.leaveNs());
+        } else if (stage instanceof Stage.Queued) {
+            turns.leave(out);
         } else if (base == null || isIdle()) {
             base = null;
             turns.withdraw(out);
@@ -270,7 +266,7 @@ public final class Proposer implements KeyMachine {
         if (turns.onAnswer(answered, ownBallot, out)) {
             contention.onRivals(0, out);
         }
-        if (answered.isWon() && (turns.hasPlace() || (answered.queueMarks() & TurnFields.SHARED) == 0)) {
+        if (answered.isWon()) {
             onPrepared(ended, answered, out);
         } else if (turns.needsPause(answered)) {
             contention.onRivals(1, out);
@@ -297,7 +293,7 @@ public final class Proposer implements KeyMachine {
         final Attempt attempt = Attempt.of(known, proposals, listed, out);
         // A base is used once, so that no version ever has two values. A step that is aborted has sent nothing.
         base = null;
-        turns.onAccept(known, out);
+        turns.onAccept();
         if (attempt.isListed()) {
             remember(attempt);
         }
@@ -364,6 +360,8 @@ public final class Proposer implements KeyMachine {
             lastError = null;
             if (ended instanceof Stage.Preparing) {
                 turns.onUnqueued(answered);
+            } else if (ended instanceof Stage.Accepting accept) {
+                turns.onAccepted(accept, answered.isWon(), out);
             }
             if (answered.kind() == ReplicaRequest.READ_PAIR) {
                 onRead(ended.proposals(), answered, out);
@@ -806,7 +804,11 @@ public final class Proposer implements KeyMachine {
 
     /** Whether it knows something that its next round needs: a base, a claim, or that the key has other writers. */
     public boolean isWorthKeeping(final KeyEffects out) {
-        return base != null || claim != null || contention.takesTurns() || contention.isContended(out);
+        return base != null
+                || claim != null
+                || turns.isShared()
+                || contention.takesTurns()
+                || contention.isContended(out);
     }
 
     /** The size of the value that it keeps for its next round, in bytes. */

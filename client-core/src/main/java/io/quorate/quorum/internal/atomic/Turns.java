@@ -15,11 +15,13 @@ final class Turns {
     private static final long SHORTEST_TURN_NS = TimeUnit.MILLISECONDS.toNanos(25);
 
     private static final int TURN_ROUND_TRIPS = 8;
+    private static final int TURN_MARGIN = 3;
+    private static final long WITHDRAWAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A client with an open attempt waits only so long, and then reads. The lineage must still list that attempt. */
+    /** A client with an open attempt reads after this wait, while the lineage still lists that attempt. The wait doubles if reads tell nothing. */
     private static final int LOSERS_ROUND_TRIPS = 16;
 
-    /** A rival that has just lost needs about so many turns to join. */
+    /** A client counts as alone after this many turns without a rival. One that has just lost needs that long to join. */
     private static final int LONE_TURNS = 3;
 
     private static final int LOSSES_BEFORE_LEAD = 2;
@@ -33,7 +35,13 @@ final class Turns {
     private long lastTimestamp;
 
     private @Nullable Clocks lastClocks;
-    private long lastTurnNs;
+    private boolean isLeaving;
+    private long losersWaitNs;
+
+    /** What its next turn needs, by the recent ones. */
+    private long neededNs;
+
+    private boolean isAcceptOfTurn;
     private int losses;
     private int turnsUntilAlone;
     private boolean isClosed;
@@ -42,7 +50,8 @@ final class Turns {
     void clear() {
         place = null;
         lastClocks = null;
-        lastTurnNs = 0;
+        neededNs = 0;
+        losersWaitNs = 0;
         losses = 0;
         turnsUntilAlone = 0;
         isClosed = false;
@@ -59,14 +68,17 @@ final class Turns {
     }
 
     /** When to leave the queue. {@code lateNs} is the last moment at which a round should begin. */
-    static long leaveNs(final long lateNs, final boolean hasOpenAttempt, final KeyEffects out) {
+    long leaveNs(final long lateNs, final boolean hasOpenAttempt, final KeyEffects out) {
         final long leftNs = lateNs - out.nowNs();
-        return out.nowNs() + (hasOpenAttempt ? Math.min(leftNs, LOSERS_ROUND_TRIPS * out.roundTripNs()) : leftNs);
+        losersWaitNs = hasOpenAttempt
+                ? Math.min(leftNs, Math.max(2 * losersWaitNs, LOSERS_ROUND_TRIPS * out.roundTripNs()))
+                : 0;
+        return out.nowNs() + (hasOpenAttempt ? losersWaitNs : leftNs);
     }
 
     /**
      * What the next ballot should be above. A clock that is behind would jump the queue, so it follows the queue's end, and lets that move on with
-     * the time. The random part is less than the answer's age, and keeps timestamps apart: of two equal ones, the second loses.
+     * the time. The random part is less than the answer's way back, and keeps timestamps apart: of two equal ones, the second loses.
      */
     long endOfQueue(final KeyEffects out) {
         if (lastClocks == null || lastTimestamp == 0) {
@@ -85,27 +97,43 @@ final class Turns {
     /** Replicas drop this client's earlier place by themselves. A turn is longer after one that was slow, as for a slow function. */
     Phase join(final Version ballot, final long timeoutNs, final KeyEffects out) {
         place = ballot;
+        isLeaving = false;
         final long usualNs = Math.max(SHORTEST_TURN_NS, TURN_ROUND_TRIPS * out.roundTripNs());
-        return Phase.queuedPrepare(
-                ballot, Math.max(usualNs, Math.min(2 * lastTurnNs, OpenRound.patienceNs(timeoutNs))));
+        return Phase.queuedPrepare(ballot, Math.max(usualNs, Math.min(neededNs, OpenRound.patienceNs(timeoutNs))));
     }
 
     boolean hasPlace() {
         return place != null;
     }
 
+    /** Gives up its place, but not a turn that crosses this on the network. In a queue that is too long for its calls, most turns do. */
+    void leave(final KeyEffects out) {
+        if (place != null && !isLeaving) {
+            isLeaving = true;
+            out.send(
+                    Phase.withdraw(new Version(place.timestamp(), place.writerId() | TurnFields.ONLY_IF_WAITING)),
+                    out.nowNs() + WITHDRAWAL_TIMEOUT_NS);
+        }
+    }
+
     void withdraw(final KeyEffects out) {
         if (place != null) {
-            out.send(Phase.withdraw(place), out.nowNs() + TurnFields.CLOSED_NS);
+            out.send(Phase.withdraw(place), out.nowNs() + WITHDRAWAL_TIMEOUT_NS);
             place = null;
         }
     }
 
     /** The accept ends the turn. */
-    void onAccept(final Base from, final KeyEffects out) {
-        if (place != null) {
-            lastTurnNs = from.ageNs(out) + out.roundTripNs();
-            place = null;
+    void onAccept() {
+        isAcceptOfTurn = place != null;
+        place = null;
+    }
+
+    void onAccepted(final Stage.Accepting ended, final boolean isWon, final KeyEffects out) {
+        if (isAcceptOfTurn) {
+            neededNs = isWon
+                    ? Math.max(neededNs / 2, TURN_MARGIN * ended.from().ageNs(out))
+                    : OpenRound.patienceNs(ended.proposals().get(0).timeoutNs);
         }
     }
 
@@ -128,7 +156,7 @@ final class Turns {
         if (!answered.isWon() && (answered.queueMarks() & TurnFields.CLOSED) != 0) {
             close(out);
         }
-        losses = answered.isWon() || isClosed || place == null ? 0 : losses + 1;
+        losses = answered.isWon() || isClosed || isLeaving ? 0 : losses + 1;
         return hasRival;
     }
 

@@ -25,6 +25,9 @@ public final class TurnFields {
     /** The queue has no free place. */
     public static final int FULL = 1 << 3;
 
+    /** In the writer id of a withdrawal: the client still takes a turn that has begun. */
+    public static final long ONLY_IF_WAITING = 1;
+
     /** How long a queue stays closed after a writer that does not queue. */
     public static final long CLOSED_NS = TimeUnit.SECONDS.toNanos(1);
 

@@ -20,15 +20,17 @@ enum AtomicBug {
             "shouldLetOneSeeTheOtherWhenAPrepareComesAmidAnAccept",
             in(
                     "AtomicExchange",
-                    "exchange.store( AtomicNames.stateOf(exchange.key), request.flags(), state);",
-                    "exchange.later = () -> exchange.store( AtomicNames.stateOf(exchange.key), request.flags(), state);"
-                            + " exchange.read(ReplicaRequest.READ_VERSION, AtomicNames.promiseOf(exchange.key));"),
+                    "store(AtomicNames.stateOf(key));",
+                    "later = () -> store(AtomicNames.stateOf(key)); read(ReplicaRequest.READ_VERSION, AtomicNames.promiseOf(key));"),
             in("AtomicExchange", "private boolean isSecondStep;", "private boolean isSecondStep; Runnable later;"),
             in(
                     "AtomicExchange",
                     "wasSecondStep == (kind == ReplicaRequest.PREPARE)",
                     "wasSecondStep == (kind != ReplicaRequest.READ_PAIR)"),
-            in("AtomicExchange", "readTwin(); }", "if (later == null) { readTwin(); } else { later.run(); } }")),
+            in(
+                    "AtomicExchange",
+                    "readTwin(); } } catch",
+                    "if (later == null) { readTwin(); } else { later.run(); } } } catch")),
     PLAIN_PUT_ON_ATOMIC_KEY(
             0,
             in("Admission", "operation == OperationCodes.GET || isPurge ? null", "true ? null"),
@@ -48,8 +50,8 @@ enum AtomicBug {
             "shouldNotShowAStateAsAcceptedWhenAHigherPromiseCameBeforeIt",
             in(
                     "AtomicExchange",
-                    "exchange.read(ReplicaRequest.READ, AtomicNames.stateOf(",
-                    "exchange.read(ReplicaRequest.READ, AtomicNames.promiseOf("),
+                    "READ_PAIR) { readState();",
+                    "READ_PAIR) { read(ReplicaRequest.READ, AtomicNames.promiseOf(key));"),
             in(
                     "AtomicExchange",
                     "wasSecondStep == (kind == ReplicaRequest.PREPARE)",
@@ -87,8 +89,8 @@ enum AtomicBug {
             0,
             in(
                     "Proposer",
-                    "outbidTimestamp = answered.outbidTimestamp();",
-                    "outbidTimestamp = answered.outbidTimestamp(); base = ended instanceof Stage.Accepting a ? a.from() : null;"),
+                    "onAcceptLost(accept, answered, out);",
+                    "base = accept.from(); onAcceptLost(accept, answered, out);"),
             in(
                     "Proposer",
                     "lastError = failed.error();",

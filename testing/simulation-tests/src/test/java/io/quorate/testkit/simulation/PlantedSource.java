@@ -1,6 +1,7 @@
 package io.quorate.testkit.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -128,6 +129,22 @@ final class PlantedSource {
             }
             final Class<?> loaded = findLoadedClass(name);
             return loaded == null ? findClass(name) : loaded;
+        }
+    }
+
+    /** Plants a bug, and checks that a test fails. One of the classes has a method of that name. */
+    static void assertCaught(
+            final String bug, final List<Edit> edits, final Path classes, final String check, final Class<?>... tests)
+            throws Exception {
+        final Class<?> test = Stream.of(tests)
+                .filter(type -> Stream.of(type.getDeclaredMethods())
+                        .anyMatch(method -> method.getName().equals(check)))
+                .findFirst()
+                .orElseThrow();
+        try (URLClassLoader planted = load(edits, classes)) {
+            final String found = failureOf(planted, test, check);
+            assertNotNull(found, "nothing has caught " + bug);
+            System.out.println(bug + ": " + found.lines().findFirst().orElseThrow());
         }
     }
 }

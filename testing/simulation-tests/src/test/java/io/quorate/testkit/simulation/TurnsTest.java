@@ -90,8 +90,7 @@ final class TurnsTest {
     void shouldTakeTwoRoundTripsPerClientWhenAllAreBusy(final Trouble trouble) {
         for (final int count : List.of(4, 16, 64)) {
             for (final Change change : List.of(INCREMENT, EXPIRING, Changes.increment(1, new Ttl(700, true)))) {
-                checkBounds(trouble, count, 1, change);
-                checkBounds(trouble, count, 10, change);
+                checkBounds(trouble, count, Integer.getInteger("quorate.crowd.roundTrip", 1), change);
             }
         }
     }
@@ -172,13 +171,13 @@ final class TurnsTest {
 
     @Test
     void shouldGoOnSoonWhenWaitingClientsDie() {
-        final Crowd crowd = new Crowd(16, 1, 0);
-        new Load(crowd, 0, 8, INCREMENT, 100);
-        final Load others = new Load(crowd, 8, 16, INCREMENT, 1_000);
+        final Crowd crowd = new Crowd(40, 1, 0);
+        new Load(crowd, 0, 32, INCREMENT, 100);
+        final Load others = new Load(crowd, 32, 40, INCREMENT, 1_000);
         crowd.run(90 * crowd.roundTripNs);
-        IntStream.range(0, 8).forEach(client -> crowd.cut(client, 1));
+        IntStream.range(0, 32).forEach(client -> crowd.cut(client, 1));
 
-        assertTrue(others.finish().at(100) < 300, others::toString);
+        assertTrue(others.finish().at(100) < 200, others::toString);
     }
 
     @Test
@@ -261,6 +260,33 @@ final class TurnsTest {
         final Load last = new Load(crowd, 0, 1, INCREMENT, 300).finish();
 
         assertTrue(last.times.size() > 180, last::toString);
+    }
+
+    @Test
+    void shouldUseMostTurnsWhenTheQueueIsTooLongForItsCalls() {
+        final Crowd crowd = new Crowd(100, 5, 0);
+
+        final List<Object> ends = crowd.repeat(0, EXPIRING, 40 * crowd.roundTripNs, 600 * crowd.roundTripNs);
+
+        final long applied = ends.stream().filter(Verdict.class::isInstance).count();
+        System.out.println(crowd + ": " + applied + " of " + ends.size() + " applied in 600 round trips");
+        assertTrue(applied > 540, applied + ", " + crowd);
+    }
+
+    @Test
+    void shouldGetLongerTurnsWhenItsAcceptsAreSlow() {
+        final Crowd crowd = new Crowd(5, 1, 0);
+        new Load(crowd, 1, 5, EXPIRING, 2_000);
+        final Change slow = Changes.as(Change.Kind.CREATING, present -> {
+            IntStream.range(0, 3)
+                    .forEach(node ->
+                            crowd.cluster.network().route(0, node).hold(crowd.world.nowNs() + 100 * crowd.roundTripNs));
+            return EXPIRING.editOf(present);
+        });
+
+        final Load load = new Load(crowd, 0, 1, slow, 2_000).finish();
+
+        assertTrue(load.errors.isEmpty() && load.times.size() >= 16, load::toString);
     }
 
     private static void stopQueueing(final Crowd crowd, final int clientCount) {

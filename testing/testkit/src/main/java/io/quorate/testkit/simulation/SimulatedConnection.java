@@ -249,7 +249,7 @@ final class SimulatedConnection implements ReplicaConnection {
     }
 
     @Override
-    public boolean carriesHeldRequests() {
+    public boolean carriesHeld(final byte kind) {
         return route.carriesHeldRequests();
     }
 

@@ -135,7 +135,7 @@ public final class DirectConnection implements ReplicaConnection {
     }
 
     @Override
-    public boolean carriesHeldRequests() {
+    public boolean carriesHeld(final byte kind) {
         return true;
     }
 

@@ -138,7 +138,7 @@ public final class NodeConnections implements ReplicaConnection {
     }
 
     @Override
-    public boolean carriesHeldRequests() {
+    public boolean carriesHeld(final byte kind) {
         return true;
     }
 

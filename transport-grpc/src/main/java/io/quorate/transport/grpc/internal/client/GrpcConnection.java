@@ -159,7 +159,7 @@ public final class GrpcConnection implements ReplicaConnection {
     }
 
     @Override
-    public boolean carriesHeldRequests() {
+    public boolean carriesHeld(final byte kind) {
         return true;
     }
 

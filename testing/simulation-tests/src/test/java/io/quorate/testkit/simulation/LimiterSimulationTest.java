@@ -1,0 +1,226 @@
+package io.quorate.testkit.simulation;
+import java.util.Collections;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.engine.internal.EngineConfig;
+import io.quorate.engine.internal.Protocol;
+import io.quorate.engine.internal.atomic.AtomicCall;
+import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.limit.Allowance;
+import io.quorate.engine.internal.limit.PermitDecision;
+import io.quorate.engine.internal.limit.PermitRequest;
+import io.quorate.engine.internal.limit.WindowLimit;
+import io.quorate.error.QuorateException;
+import io.quorate.metrics.Counter;
+import io.quorate.quorum.internal.atomic.Verdict;
+import io.quorate.testkit.SeededRandom;
+import io.quorate.validation.KeyValuePolicy;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Rate limiters of many clients on one key, in virtual time. */
+@ExtendWith(QuietLogs.class)
+final class LimiterSimulationTest {
+    private static final int WINDOWS = 4;
+
+    /** The permits that each window has allowed, by its expiry. */
+    private final TreeMap<Long, Long> allowed = new TreeMap<>();
+
+    private final Map<ClientProcess, Allowance> allowances = new IdentityHashMap<>();
+    private Consumer<PermitDecision> onLocal = decision -> {};
+    private int refusals;
+    private int failures;
+
+    /** Which client gets a call. */
+    enum Division {
+        EVEN,
+        ZIPF,
+        ONE_AFTER_THE_OTHER;
+
+        int clientOf(final int call, final int perWindow, final int clients, final SeededRandom random) {
+            return switch (this) {
+                case EVEN -> random.below(clients);
+                case ZIPF -> (int) random.logUniform(1, clients + 1) - 1;
+                case ONE_AFTER_THE_OTHER -> call * clients / perWindow % clients;
+            };
+        }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource(Division.class)
+    void shouldAllowAlmostAllWhenTwiceTheLimitIsOffered(final Division division) {
+        for (final int limit : List.of(20, 1_000, 20_000)) {
+            offer(new Crowd(16, 1, 0), limit, 2, division);
+
+            System.out.println(division + ", limit " + limit + ": " + allowed.values());
+            allowed.headMap(allowed.lastKey())
+                    .values()
+                    .forEach(count -> assertTrue(count >= 0.95 * limit && count <= limit, allowed::toString));
+            assertEquals(WINDOWS, allowed.size());
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void shouldRefuseNothingWhenDemandIsFourFifthsOfTheLimit() {
+        for (final Division division : Division.values()) {
+            for (final int limit : List.of(20, 1_000, 20_000)) {
+                offer(new Crowd(16, 1, 0), limit, 0.8, division);
+                offer(new Crowd(100, 1, 0), limit, 0.8, division);
+
+                assertEquals(0, refusals, division + ", limit " + limit);
+            }
+        }
+    }
+
+    @Test
+    void shouldAskAFewTimesPerWindowWhenAKeyIsFlooded() {
+        final Crowd crowd = new Crowd(16, 1, 0);
+
+        offer(crowd, 10, 2_000, Division.EVEN);
+
+        assertEquals(List.of(10L, 10L, 10L, 10L), List.copyOf(allowed.values()));
+        final long phases = IntStream.range(0, 16)
+                .mapToLong(client -> crowd.count(client, Counter.ATOMIC_PHASES))
+                .sum();
+        System.out.println(refusals + " refusals, " + phases + " phases");
+        assertTrue(phases <= 5 * 16 * WINDOWS, phases + " phases, " + crowd);
+    }
+
+    @Test
+    void shouldUseNoBlockWhenItsWindowHasEnded() {
+        final Crowd crowd = new Crowd(2, 20, 0);
+        final long[] localCount = new long[1];
+        onLocal = decision -> {
+            localCount[0]++;
+            assertTrue(crowd.cluster.nodes().get(0).clock().wallMs() < decision.window());
+        };
+
+        offer(crowd, 10_000_000, 0.0002, Division.EVEN);
+
+        assertTrue(localCount[0] > 6_000);
+    }
+
+    @Test
+    void shouldDropItsBlockWhenAQuietWindowIsFollowedByAFlood() { final Crowd crowd = new Crowd(4, 1, 0); offer(crowd, 2_000, 0.5, Division.EVEN);
+
+offer(crowd, 2_000, 2, Division.EVEN);
+
+assertEquals(2_000, Collections.max(allowed.values())); }
+
+@Test void shouldAskAnewWhenTheMachineWasSuspended() {
+        final Crowd crowd = new Crowd(1, 1, 0);
+        final WindowLimit limit = new WindowLimit("calls", 1_000_000, 60_000, true);
+        for (int call = 0; call < 3; call++) {
+            call(crowd.clients.get(0), limit, 1);
+            crowd.run(Crowd.SECOND_NS);
+        }
+        assertNotNull(allowances.get(crowd.clients.get(0)).tryLocally(1));
+
+        crowd.cluster.moveAllClocks(100 * Crowd.SECOND_NS);
+
+        assertNull(allowances.get(crowd.clients.get(0)).tryLocally(1));
+    }
+
+    @Tag("slow")
+    @Test
+    void shouldNeverAllowMoreThanTheLimitWhenAnyFaultsStrike() {
+        long full = 0;
+        for (long seed = 0; seed < Long.getLong("quorate.limiter.seeds", 100); seed++) {
+            final WindowLimit limit = offerAmidFaults(seed);
+            for (final long count : allowed.values()) {
+                assertTrue(count <= limit.permits(), "seed " + seed + ", " + limit + ": " + allowed);
+                full += count > 0.9 * limit.permits() ? 1 : 0;
+            }
+        }
+        System.out.println(full + " full windows, " + refusals + " refusals, " + failures + " failures");
+        assertTrue(full > 0 && failures > 0);
+    }
+
+    private WindowLimit offerAmidFaults(final long seed) {
+        allowed.clear();
+        allowances.clear();
+        final SimulatedWorld world = new SimulatedWorld(seed, null);
+        final SeededRandom random = world.random("limiter");
+        final WindowLimit limit =
+                new WindowLimit("calls", (long) random.logUniform(8, 3_000), random.between(50, 2_000), true);
+        final SimulatedCluster cluster = new SimulatedCluster(
+                world,
+                AtomicSimulation.optionsOf(seed),
+                List.of("k"),
+                KeyValuePolicy.original(),
+                EngineConfig.Reads.DEFAULT,
+                Protocol.QUORATE);
+        cluster.startFaults();
+        for (final ClientProcess client : cluster.clients()) {
+            client.start(() -> {
+                for (int call = 0; call < 400; call++) {
+                    client.process()
+                            .after(
+                                    random.between(0, 3 * Crowd.SECOND_NS),
+                                    () -> call(client, limit, 1 + random.below(8)));
+                }
+            });
+        }
+        world.runUntil(6 * Crowd.SECOND_NS);
+        return limit;
+    }
+
+    /** Calls come at a steady rate, whether or not the earlier ones have ended. */
+    private void offer(final Crowd crowd, final int permits, final double demand, final Division division) {
+        allowed.clear();
+        final WindowLimit limit = new WindowLimit("calls", permits, 1_000, true);
+        final SeededRandom random = crowd.world.random("division");
+        final int perWindow = (int) (permits * demand);
+        for (int call = 0; call < WINDOWS * perWindow; call++) {
+            call(crowd.clients.get(division.clientOf(call, perWindow, crowd.clients.size(), random)), limit, 1);
+            crowd.run(Crowd.SECOND_NS / perWindow);
+        }
+        crowd.run(Crowd.TIMEOUT_NS);
+        assertEquals(0, failures, crowd::toString);
+    }
+
+    private void call(final ClientProcess client, final WindowLimit limit, final long permits) {
+        final AtomicEngine engine = client.engine().part(AtomicEngine.class);
+        final Allowance allowance =
+                allowances.computeIfAbsent(client, first -> engine.allowances().of(limit, "k"));
+        final PermitDecision local = allowance.tryLocally(permits);
+        if (local != null) {
+            onLocal.accept(local);
+            count(local, permits);
+            return;
+        }
+        final PermitRequest request = allowance.newRequest(permits);
+        engine.change(Crowd.KEY, null, request, Crowd.TIMEOUT_NS, new AtomicCall.Handler() {
+            @Override
+            public void onVerdict(final Verdict verdict) {
+                count(allowance.onVerdict(request, verdict), permits);
+            }
+
+            @Override
+            public void onError(final QuorateException error) {
+                allowance.onFailure(request);
+                failures++;
+            }
+        });
+    }
+
+    private void count(final PermitDecision decision, final long permits) {
+        allowed.merge(decision.window(), decision.isAllowed() ? permits : 0, Long::sum);
+        refusals += decision.isAllowed() ? 0 : 1;
+    }
+}

@@ -1,0 +1,128 @@
+package io.quorate.system.release;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.AtomicKeys;
+import io.quorate.QuorateClient;
+import io.quorate.QuorateClientBuilder;
+import io.quorate.RateLimiter;
+import io.quorate.system.NodeProcesses;
+import io.quorate.system.cluster.NodeTransport;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Many clients on one key of real nodes. */
+@Tag("slow")
+class RivalsIT {
+    private static final int CLIENTS = 16;
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<AutoCloseable> clients = new ArrayList<>();
+    private NodeProcesses nodes;
+
+    @BeforeEach
+    void start(@TempDir final Path folder) throws Exception {
+        nodes = NodeProcesses.start(folder, "--data=" + folder.resolve("data-" + NodeProcesses.NUMBER));
+        nodes.awaitVotes();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        threads.shutdownNow();
+        for (final AutoCloseable client : clients) {
+            client.close();
+        }
+        nodes.close();
+    }
+
+    @Test
+    void shouldCountAndLimitExactlyWhenANodeIsKilled() throws Exception {
+        final AtomicInteger allowed = new AtomicInteger();
+        final List<Callable<Void>> work = new ArrayList<>();
+        for (int i = 0; i < CLIENTS; i++) {
+            // Every other client uses gRPC.
+            final AtomicKeys keys = connect(NodeTransport.values()[i % 2].client(nodes.target()));
+            final RateLimiter limiter = keys.rateLimiter("calls", 8_000, Duration.ofHours(1));
+            work.add(() -> {
+                for (int call = 0; call < 1_000; call++) {
+                    if (limiter.tryAcquire("ada").allowed() && allowed.incrementAndGet() == 2_000) {
+                        nodes.kill(1);
+                    }
+                    if (call % 10 == 0) {
+                        keys.increment("counter", 1);
+                    }
+                }
+                return null;
+            });
+        }
+
+        for (final Future<Void> done : threads.invokeAll(work)) {
+            done.get();
+        }
+
+        assertTrue(allowed.get() >= 7_600 && allowed.get() <= 8_000, allowed::toString);
+        assertEquals(CLIENTS * 100, connect(nodes.client()).get("counter").number());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6})
+    @Tag("old-releases")
+    @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
+    @SuppressWarnings("unchecked") // that is what Rival implements
+    void shouldFailNoCallWhenOlderClientsMeetAQueue(final int release) throws Exception {
+        final Consumer<String> older = (Consumer<String>)
+                ReleasedClient.load(Release.all().get(release - 1).jar(), Rival.class, nodes.url());
+        clients.add((AutoCloseable) older);
+        final AtomicBoolean isDone = new AtomicBoolean();
+        final AtomicLong count = new AtomicLong();
+        final List<Future<?>> rivals = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            final AtomicKeys keys = connect(nodes.client());
+            rivals.add(threads.submit(() -> {
+                for (; !isDone.get(); count.incrementAndGet()) {
+                    keys.increment("counter", 1);
+                    keys.update("lease", value -> value);
+                }
+            }));
+        }
+
+        older.accept("renew/lease");
+        IntStream.range(0, 2_000).forEach(call -> older.accept("get/counter"));
+        IntStream.range(0, 500).forEach(call -> older.accept("increment/counter"));
+
+        isDone.set(true);
+        for (final Future<?> rival : rivals) {
+            rival.get();
+        }
+        assertEquals(count.get() + 500, connect(nodes.client()).get("counter").number());
+    }
+
+    private AtomicKeys connect(final QuorateClientBuilder builder) {
+        // For cold code on a busy machine.
+        final QuorateClient client = builder.requestTimeout(Duration.ofSeconds(10))
+                .dialTimeout(Duration.ofSeconds(30))
+                .connect();
+        clients.add(client);
+        return client.atomic();
+    }
+}

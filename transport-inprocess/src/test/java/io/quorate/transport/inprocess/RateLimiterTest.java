@@ -1,0 +1,210 @@
+package io.quorate.transport.inprocess;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.CallOptions;
+import io.quorate.QuorateClient;
+import io.quorate.RateLimitResult;
+import io.quorate.RateLimiter;
+import io.quorate.engine.internal.limit.Allowance;
+import io.quorate.engine.internal.limit.Allowances;
+import io.quorate.engine.internal.limit.WindowLimit;
+import io.quorate.error.ClientClosedException;
+import io.quorate.error.QuorateException;
+import io.quorate.error.QuorumNotMetException;
+import io.quorate.error.ValidationException;
+import io.quorate.metrics.Counter;
+import io.quorate.testkit.FakeEnv;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The rate limiter's API, on an embedded cluster. */
+final class RateLimiterTest {
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final EmbeddedCluster cluster =
+            EmbeddedCluster.builder().storeLimits(1_000_000, 32 << 20).start();
+    private final QuorateClient client = connect();
+    private final RateLimiter limiter = client.atomic().rateLimiter("calls", 10, HOUR);
+
+    @AfterEach
+    void close() {
+        client.close();
+        cluster.close();
+    }
+
+    @Test
+    void shouldTakeAllOrNothingWhenACallNeedsSeveralPermits() {
+        assertEquals(3, limiter.tryAcquire("ada", 7).remaining());
+
+        final RateLimitResult refused = limiter.tryAcquire("ada", 4);
+
+        assertFalse(refused.allowed());
+        assertEquals(3, refused.remaining());
+        assertEquals(3_600, (int) refused.retryAfterSeconds(), 60);
+        assertEquals(0, limiter.async().tryAcquire("ada", 3).join().retryAfterSeconds());
+        assertTrue(limiter.tryAcquire("bob").allowed());
+        assertTrue(client.atomic()
+                .rateLimiter("calls", 10, Duration.ofDays(1))
+                .tryAcquire("ada")
+                .allowed());
+        assertEquals(10, client.atomic().get("calls/3600000ms/ada").number());
+    }
+
+    @Test
+    void shouldSendNothingWhenAnEqualLimiterKnowsThatTheWindowIsUsedUp() {
+        final String key = "k".repeat(100);
+        limiter.tryAcquire(key + 1, 10);
+        final long phases = client.metrics().value(Counter.ATOMIC_PHASES);
+
+        assertFalse(client.atomic()
+                .async()
+                .rateLimiter("calls", 10, HOUR)
+                .tryAcquire(key + 1)
+                .join()
+                .allowed());
+
+        assertEquals(phases, client.metrics().value(Counter.ATOMIC_PHASES));
+        assertTrue(limiter.tryAcquire(key + 2).allowed());
+    }
+
+    @Test
+    void shouldGiveACounterItsTtlWhenItHasNone() {
+        client.atomic().put("calls/3600000ms/ada", "99");
+
+        assertEquals(3_600, (int) limiter.tryAcquire("ada").retryAfterSeconds(), 60);
+        assertEquals(99, client.atomic().get("calls/3600000ms/ada").number());
+    }
+
+    @Test
+    void shouldTakeNothingAheadWhenBlocksAreOff() {
+        final RateLimiter large = client.atomic().rateLimiter("large", Long.MAX_VALUE, HOUR);
+        for (int call = 0; call < 100; call++) {
+            assertTrue(large.tryAcquire("with").allowed());
+            assertTrue(large.withoutBlocks().tryAcquire("without").allowed());
+        }
+
+        assertTrue(client.atomic().get("large/3600000ms/with").number() > 100);
+        assertEquals(100, client.atomic().get("large/3600000ms/without").number());
+    }
+
+    @Test
+    void shouldAllowExactlyTheLimitWhenThreadsOfSeveralClientsUseItUp() throws Exception {
+        final List<QuorateClient> clients =
+                Stream.generate(this::connect).limit(4).toList();
+        final ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            final List<CompletableFuture<Long>> counts = IntStream.range(0, 12)
+                    .mapToObj(thread -> clients.get(thread % 4).atomic().rateLimiter("shared", 5_000, HOUR))
+                    .map(shared -> CompletableFuture.supplyAsync(
+                            () -> IntStream.range(0, 6_000)
+                                    .filter(call -> shared.tryAcquire("k").allowed())
+                                    .count(),
+                            threads))
+                    .toList();
+
+            assertEquals(
+                    5_000, counts.stream().mapToLong(CompletableFuture::join).sum());
+        } finally {
+            threads.shutdown();
+            clients.forEach(QuorateClient::close);
+        }
+    }
+
+    @Test
+    void shouldFollowItsFallbackWhenThereIsNoQuorum() {
+        final RateLimiter hasty = client.atomic()
+                .with(CallOptions.DEFAULT.withTimeout(Duration.ofMillis(100)))
+                .rateLimiter("calls", 10, HOUR);
+        final RateLimiter open = hasty.withFallback(RateLimiter.Fallback.ALLOW);
+        limiter.tryAcquire("flood", 10);
+        cluster.node(0).crash();
+        cluster.node(1).pause();
+
+        assertThrows(QuorumNotMetException.class, () -> hasty.tryAcquire("ada"));
+        assertTrue(open.tryAcquire("ada").allowed());
+        assertNotNull(open.async().tryAcquire("ada").join().failure());
+        assertEquals(
+                1,
+                hasty.withFallback(RateLimiter.Fallback.REFUSE)
+                        .tryAcquire("ada")
+                        .retryAfterSeconds());
+        assertFalse(open.tryAcquire("flood").allowed());
+    }
+
+    @Test
+    void shouldThrowDespiteItsFallbackWhenTheCallIsWrong() {
+        final RateLimiter open = limiter.withFallback(RateLimiter.Fallback.ALLOW);
+        client.atomic().put("calls/3600000ms/text", "no number");
+        open.tryAcquire("ada", 10);
+
+        assertThrows(ValidationException.class, () -> open.tryAcquire("text"));
+        assertThrows(ValidationException.class, () -> open.tryAcquire("k".repeat(100_000)));
+        assertThrows(IllegalArgumentException.class, () -> open.tryAcquire("ada", 0));
+        assertThrows(IllegalArgumentException.class, () -> open.tryAcquire("ada", 11));
+        assertThrows(IllegalArgumentException.class, () -> client.atomic().rateLimiter("a/b", 1, HOUR));
+        assertThrows(IllegalArgumentException.class, () -> client.atomic().rateLimiter("a", 0, HOUR));
+        assertThrows(IllegalArgumentException.class, () -> client.atomic().rateLimiter("a", 1, Duration.ZERO));
+        client.close();
+        assertThrows(ClientClosedException.class, () -> open.tryAcquire("ada"));
+    }
+
+    @Test
+    void shouldOutlastCachesAndLeaveSpaceForOthersWhenNodesFill() {
+        final String row = "v".repeat(10_000);
+        assertThrows(QuorateException.class, () -> IntStream.range(0, 10_000)
+                .forEach(i -> client.atomic().asCache().set("row/" + i, row)));
+        final RateLimiter closed = limiter.withFallback(RateLimiter.Fallback.REFUSE);
+        assertTrue(closed.tryAcquire("ada").allowed());
+
+        final RateLimitResult refused = IntStream.range(0, 200_000)
+                .mapToObj(i -> closed.tryAcquire("k".repeat(200) + i))
+                .filter(result -> !result.allowed())
+                .findFirst()
+                .orElseThrow();
+
+        assertTrue(refused.failure().getMessage().contains("rate limits only up to 75%"), refused::toString);
+        assertEquals(8, closed.tryAcquire("ada").remaining(), "a window that has begun goes on");
+        assertTrue(client.atomic().put("session", row).applied());
+    }
+
+    @Test
+    void shouldKeepABusyKeyAndBoundedMemoryWhenAMillionOthersPass() {
+        final FakeEnv env = new FakeEnv();
+        final Allowances table = new Allowances(env);
+        final WindowLimit limit = new WindowLimit("calls", 10, 1_000, true);
+        final Allowance busy = table.of(limit, "busy");
+        final List<Allowance> sample = new ArrayList<>();
+        for (int key = 0; key < 1_000_000; key++) {
+            env.advanceNs(1);
+            final Allowance other = table.of(limit, "key-" + key);
+            if (key % 100 == 0) {
+                sample.add(other);
+                busy.tryLocally(1);
+            }
+        }
+
+        assertSame(busy, table.of(limit, "busy"));
+        assertTrue(IntStream.range(0, sample.size())
+                        .filter(i -> table.of(limit, "key-" + i * 100) == sample.get(i))
+                        .count()
+                < 700);
+    }
+
+    private QuorateClient connect() {
+        return cluster.clientBuilder().requestTimeout(Duration.ofSeconds(30)).connect();
+    }
+}
