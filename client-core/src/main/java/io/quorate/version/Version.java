@@ -64,6 +64,17 @@ public record Version(long timestamp, long writerId) implements Comparable<Versi
         return Versions.compare(timestamp, writerId, other.timestamp, other.writerId);
     }
 
+    // Written out, since a record's own methods are slow until the JVM has fully compiled their callers.
+    @Override
+    public boolean equals(final @Nullable Object other) {
+        return other instanceof Version that && timestamp == that.timestamp && writerId == that.writerId;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(timestamp) + Long.hashCode(writerId);
+    }
+
     /**
      * Formats wall time, counter and writer id, for example {@code 2026-11-23T00:30:00.123Z+5@9f86d081884c7d65}.
      *

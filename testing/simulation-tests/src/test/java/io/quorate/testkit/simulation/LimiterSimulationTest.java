@@ -1,5 +1,4 @@
 package io.quorate.testkit.simulation;
-import java.util.Collections;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -19,6 +18,7 @@ import io.quorate.metrics.Counter;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.validation.KeyValuePolicy;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,13 +116,17 @@ final class LimiterSimulationTest {
     }
 
     @Test
-    void shouldDropItsBlockWhenAQuietWindowIsFollowedByAFlood() { final Crowd crowd = new Crowd(4, 1, 0); offer(crowd, 2_000, 0.5, Division.EVEN);
+    void shouldDropItsBlockWhenAQuietWindowIsFollowedByAFlood() {
+        final Crowd crowd = new Crowd(4, 1, 0);
+        offer(crowd, 2_000, 0.5, Division.EVEN);
 
-offer(crowd, 2_000, 2, Division.EVEN);
+        offer(crowd, 2_000, 2, Division.EVEN);
 
-assertEquals(2_000, Collections.max(allowed.values())); }
+        assertEquals(2_000, Collections.max(allowed.values()));
+    }
 
-@Test void shouldAskAnewWhenTheMachineWasSuspended() {
+    @Test
+    void shouldAskAnewWhenTheMachineWasSuspended() {
         final Crowd crowd = new Crowd(1, 1, 0);
         final WindowLimit limit = new WindowLimit("calls", 1_000_000, 60_000, true);
         for (int call = 0; call < 3; call++) {

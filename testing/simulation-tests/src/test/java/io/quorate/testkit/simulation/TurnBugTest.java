@@ -36,7 +36,9 @@ final class TurnBugTest {
                         "TurnRequest",
                         "new Version(stored.previousTimestamp(), stored.previousWriterId())",
                         "Version.NONE")),
-        REPEATED_STORE_SHARES_A_SYNC("shouldNotVoteWhenAFullDiskPutsTheAcceptBehindTheNextPromise", in("AtomicExchange", "|| !hasKeptItsPlace", "")),
+        REPEATED_STORE_SHARES_A_SYNC(
+                "shouldNotVoteWhenAFullDiskPutsTheAcceptBehindTheNextPromise",
+                in("AtomicExchange", "|| !hasKeptItsPlace", "")),
         SYNC_NOT_SHARED(
                 "shouldNeedOneSyncWhenATurnFollowsAnother", in("KeyQueue", "sharesSyncs && ending", "false && ending")),
         VOTE_NOT_REPEATED(
@@ -94,7 +96,9 @@ final class TurnBugTest {
         TAKES_MORE_THAN_IS_LEFT(
                 "shouldNeverAllowMoreThanTheLimitWhenAnyFaultsStrike",
                 in("PermitRequest", "needed <= limit.permits() - before", "before < limit.permits()")),
-        BLOCK_KEPT_FOR_THE_NEXT_WINDOW("shouldDropItsBlockWhenAQuietWindowIsFollowedByAFlood", in("Allowance", "block = 0; used = 0;", "used = 0;")),
+        BLOCK_KEPT_FOR_THE_NEXT_WINDOW(
+                "shouldDropItsBlockWhenAQuietWindowIsFollowedByAFlood",
+                in("Allowance", "block = 0; used = 0;", "used = 0;")),
         CREDIT_USED_TWICE(
                 "shouldNeverAllowMoreThanTheLimitWhenAnyFaultsStrike", in("Allowance", "block -= credit;", "")),
         BLOCK_ENDS_LATE(

@@ -262,16 +262,26 @@ final class TurnScriptsTest {
         calls.forEach(call -> assertEquals(1, call.ends));
     }
 
-    @Test void shouldNotVoteWhenAFullDiskPutsTheAcceptBehindTheNextPromise() {
-accept(1); queue(2); final Call next = queue(3); disk.delaysStores = true; disk.isFullOnce = true;
-// A delete may use the reserve.
-final Call delete = ask(TestRequest.of(ReplicaRequest.ACCEPT, key, NONE, step(2)).withFlags(ReplicaRequest.FLAG_TOMBSTONE));
+    @Test
+    void shouldNotVoteWhenAFullDiskPutsTheAcceptBehindTheNextPromise() {
+        accept(1);
+        queue(2);
+        final Call next = queue(3);
+        disk.delaysStores = true;
+        disk.isFullOnce = true;
+        // A delete may use the reserve.
+        final Call delete =
+                ask(TestRequest.of(ReplicaRequest.ACCEPT, key, NONE, step(2)).withFlags(ReplicaRequest.FLAG_TOMBSTONE));
 
-disk.sync(); disk.sync();
+        disk.sync();
+        disk.sync();
 
-assertEquals(step(1), next.state()); assertEquals(step(2), delete.state()); assertEquals(Version.NONE, delete.vote()); }
+        assertEquals(step(1), next.state());
+        assertEquals(step(2), delete.state());
+        assertEquals(Version.NONE, delete.vote());
+    }
 
-/** That is all that consensus needs of a replica. */
+    /** That is all that consensus needs of a replica. */
     @Test
     void shouldShowEveryVoteToHigherPreparesWhenEventsComeInAnyOrder() {
         for (int seed = 0; seed < Integer.getInteger("quorate.turn.seeds", 3_000); seed++) {

@@ -29,6 +29,7 @@ final class AtomicPageTest {
     @Test
     void shouldPrintWhatThePageImpliesWhenItsExamplesRunTwice() throws Exception {
         final String examples = BLOCK.matcher(Files.readString(Project.file("docs/atomic.md"))
+                        + Files.readString(Project.file("docs/rate-limits.md"))
                         + Files.readString(Project.file("docs/locks.md")))
                 .results()
                 .map(block -> "{" + block.group(1).replace("System.out.println", "lines.add") + "}")
@@ -73,8 +74,8 @@ final class AtomicPageTest {
                         "the name is yours",
                         "visit number 1",
                         "replaced",
-                        "go on",
                         "hello, user-17",
+                        "go on, 99 left",
                         "receipt for order 17",
                         "the leader is 10.0.0.4:8080",
                         "the job runs here",
@@ -84,8 +85,8 @@ final class AtomicPageTest {
                         "taken by user-17",
                         "visit number 2",
                         "replaced",
-                        "go on",
                         "hello, user-17",
+                        "go on, 98 left",
                         "receipt for order 17",
                         "the leader is 10.0.0.4:8080",
                         "written by the leader",
