@@ -116,10 +116,9 @@ class FullHeapTest {
             // The exchange reads the clock for the ballot's age, when it has made all earlier copies.
             env.onWallClockRead(this::fillHeap);
 
-            assertThrows(
-                    OutOfMemoryError.class,
-                    () -> AtomicExchange.serve(
-                            store.engine(), store.ballots(), store.due(), new ContestedKeys(), request, reply));
+            assertThrows(OutOfMemoryError.class, () -> new AtomicExchange(
+                            store.engine(), store.ballots(), store.due(), new ContestedKeys(), request, reply)
+                    .start());
 
             env.onWallClockRead(() -> {});
             assertFalse(ballast.isEmpty(), "an earlier copy has failed");
