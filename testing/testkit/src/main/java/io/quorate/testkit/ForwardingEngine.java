@@ -39,6 +39,12 @@ public abstract class ForwardingEngine implements StorageEngine {
         return delegate.facts();
     }
 
+    /** Not forwarded, since a subclass may delay some stores and not others. */
+    @Override
+    public boolean syncsInOrder() {
+        return false;
+    }
+
     @Override
     public void read(final ReplicaRequest request, final NodeReply reply) {
         delegate.read(request, reply);

@@ -1,48 +1,24 @@
 package io.quorate.system.release;
 
+import io.quorate.AtomicKeys;
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
-/** Uses only what release 5 has, so that it runs on the jar of each later one too. */
-public final class Rival implements Consumer<String>, AutoCloseable {
-    private final QuorateClient client;
+/** Competes for a lease and a counter. Loaded like {@link ClientOfAnyRelease}, but only with releases that have atomic keys. */
+final class Rival {
+    private Rival() {}
 
-    public Rival(final String url) {
-        this.client = QuorateClient.connect(url);
-    }
-
-    /** Takes a job and its key, such as {@code get/a}. */
-    @Override
-    public void accept(final String job) {
-        final String key = job.substring(job.indexOf('/') + 1);
-        if (job.startsWith("get/")) {
-            client.atomic().get(key);
-        } else if (job.startsWith("increment/")) {
-            client.atomic().withInitialTtl(Duration.ofHours(1)).increment(key, 1);
-        } else {
-            renew(key);
-        }
-    }
-
-    private void renew(final String name) {
-        try (Lease lease = client.atomic()
-                .acquire(name, Duration.ofSeconds(3), Duration.ofSeconds(30))
+    /** Increments twice: against the holder, and as the holder. Reports the token on entry, and its negation on exit. */
+    static void takeTurn(final QuorateClient client, final LongConsumer tokens, final LongConsumer counts) {
+        final AtomicKeys keys = client.atomic();
+        counts.accept(keys.increment("turns", 1).value().number());
+        try (Lease lease = keys.acquire("turn", Duration.ofMinutes(1), Duration.ofMinutes(2))
                 .orElseThrow()) {
-            final long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(4);
-            while (System.nanoTime() - untilNs < 0) {
-                client.atomic().get(name);
-            }
-            if (lease.lost().isDone()) {
-                throw new IllegalStateException("the lease was lost");
-            }
+            tokens.accept(lease.token());
+            counts.accept(keys.increment("turns", 1).value().number());
+            tokens.accept(-lease.token());
         }
-    }
-
-    @Override
-    public void close() {
-        client.close();
     }
 }

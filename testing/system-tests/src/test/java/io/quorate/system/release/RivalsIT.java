@@ -8,7 +8,7 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.RateLimiter;
 import io.quorate.system.NodeProcesses;
-import io.quorate.system.cluster.NodeTransport;
+import io.quorate.system.NodeTransport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,10 +88,10 @@ class RivalsIT {
     @ValueSource(ints = {5, 6})
     @Tag("old-releases")
     @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
-    @SuppressWarnings("unchecked") // that is what Rival implements
+    @SuppressWarnings("unchecked") // that is what QueueRival implements
     void shouldFailNoCallWhenOlderClientsMeetAQueue(final int release) throws Exception {
         final Consumer<String> older = (Consumer<String>)
-                ReleasedClient.load(Release.all().get(release - 1).jar(), Rival.class, nodes.url());
+                ReleasedClient.load(Release.all().get(release - 1).jar(), QueueRival.class, nodes.url());
         clients.add((AutoCloseable) older);
         final AtomicBoolean isDone = new AtomicBoolean();
         final AtomicLong count = new AtomicLong();
