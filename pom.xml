@@ -51,6 +51,7 @@
     <module>integrations/micrometer</module>
     <module>integrations/opentelemetry</module>
     <module>integrations/jackson</module>
+    <module>integrations/near-cache</module>
     <module>testing/junit</module>
     <module>integrations/shedlock</module>
     <module>integrations/spring-boot-starter</module>
@@ -114,6 +115,7 @@
     <guava.version>33.6.0-jre</guava.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <caffeine.version>3.2.4</caffeine.version>
     <jackson2.version>2.21.4</jackson2.version>
     <jackson3.version>3.1.8</jackson3.version>
     <jcstress.version>0.16</jcstress.version>
@@ -321,6 +323,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-jackson</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-near-cache</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

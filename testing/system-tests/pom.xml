@@ -147,6 +147,11 @@
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
+          <artifactId>quorate-near-cache</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
           <artifactId>quorate-junit</artifactId>
           <scope>test</scope>
         </dependency>

@@ -146,11 +146,11 @@ record AtomicCalls(
 
     CallFuture<Optional<LeaseInfo>> holderOf(final String name) {
         return begin(key(name), null, Changes.GET, verdict -> Optional.ofNullable(verdict.after())
-                .map(AtomicCalls::infoOf));
+                .map(held -> infoOf(held.value())));
     }
 
-    private static LeaseInfo infoOf(final Entry held) {
-        final LeaseValue.Published published = LeaseValue.publishedIn(held.value());
+    static LeaseInfo infoOf(final byte[] held) {
+        final LeaseValue.Published published = LeaseValue.publishedIn(held);
         return published == null
                 ? new LeaseInfo("", OptionalLong.empty())
                 : new LeaseInfo(published.text(), OptionalLong.of(published.token()));

@@ -646,6 +646,45 @@ public final class AtomicKeys {
     }
 
     /**
+     * Follows a key: tells its present value, and then each later one that it finds. It returns at once.
+     *
+     * @param key text, encoded as UTF-8
+     * @param listener may block
+     * @return close it when it is no longer needed
+     * @throws io.quorate.error.OverloadedException if the client has 2,500 watches
+     * @since 0.7.0
+     */
+    public Watch watch(final String key, final WatchListener<? super AtomicValue> listener) {
+        return watch(calls.key(key), listener);
+    }
+
+    /**
+     * Like {@link #watch(String, WatchListener)}, for bytes.
+     *
+     * @param key the key
+     * @param listener may block
+     * @return close it when it is no longer needed
+     * @since 0.7.0
+     */
+    public Watch watch(final byte[] key, final WatchListener<? super AtomicValue> listener) {
+        return WatchDelivery.start(
+                calls.calls(), key.clone(), calls.timeoutNs(), WatchDelivery.Subject.ATOMIC, listener);
+    }
+
+    /**
+     * Follows who holds a lease, as {@link #holderOf} tells it. A renewal is no change.
+     *
+     * @param name the lease's name
+     * @param listener may block
+     * @return close it when it is no longer needed
+     * @since 0.7.0
+     */
+    public Watch watchHolder(final String name, final WatchListener<? super Optional<LeaseInfo>> listener) {
+        return WatchDelivery.start(
+                calls.calls(), calls.key(name), calls.timeoutNs(), WatchDelivery.Subject.HOLDER, listener);
+    }
+
+    /**
      * Returns a rate limiter with the options of this view. It counts in atomic keys such as {@code name/60000ms/key}.
      *
      * @param name the prefix of its keys; not empty, and without a slash

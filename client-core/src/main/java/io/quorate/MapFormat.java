@@ -62,15 +62,7 @@ record MapFormat<V>(String name, Codec<V> codec) {
         if (bytes == null) {
             return Optional.empty();
         }
-        try {
-            return Optional.of(Objects.requireNonNull(codec.decode(bytes), "the codec has returned null"));
-        } catch (final RuntimeException e) {
-            throw new UndecodableValueException(
-                    "the value of key \"" + KeyText.of(key(key)) + "\", version " + version + ", " + bytes.length
-                            + " bytes, cannot be decoded: use the codec that wrote it, or put or delete the key",
-                    name + SEPARATOR + key,
-                    new ErrorDetails(Outcome.NOT_APPLIED, version, false, List.of(), e));
-        }
+        return Optional.of(Values.decode(() -> key(key), bytes, version, codec::decode));
     }
 
     Optional<V> decode(final String key, final GetResult result) {

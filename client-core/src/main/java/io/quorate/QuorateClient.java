@@ -2,6 +2,7 @@ package io.quorate;
 
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.ClientAccess;
 import io.quorate.call.internal.ResultReader;
 import io.quorate.call.internal.Values;
 import io.quorate.engine.Explanation;
@@ -73,6 +74,10 @@ public final class QuorateClient implements AutoCloseable {
     private final AsyncQuorateClient async;
     private final CallbackQuorateClient callbacks;
     private final AtomicKeys atomic;
+
+    static {
+        ClientAccess.provide(client -> ((QuorateClient) client).calls);
+    }
 
     QuorateClient(final Calls calls) {
         this.calls = calls;
@@ -164,6 +169,31 @@ public final class QuorateClient implements AutoCloseable {
      */
     public <V> QuorateMap<V> map(final String name, final Codec<V> codec) {
         return new PlainKeyMap<>(this, new MapFormat<>(name, codec));
+    }
+
+    /**
+     * Follows a key: tells its present value, and then each later one that it finds. It returns at once.
+     *
+     * @param key text, encoded as UTF-8
+     * @param listener may block
+     * @return close it when it is no longer needed
+     * @throws io.quorate.error.OverloadedException if the client has 2,500 watches
+     * @since 0.7.0
+     */
+    public Watch watch(final String key, final WatchListener<? super GetResult> listener) {
+        return watch(calls.encode("key", key), listener);
+    }
+
+    /**
+     * Like {@link #watch(String, WatchListener)}, for bytes.
+     *
+     * @param key the key
+     * @param listener may block
+     * @return close it when it is no longer needed
+     * @since 0.7.0
+     */
+    public Watch watch(final byte[] key, final WatchListener<? super GetResult> listener) {
+        return WatchDelivery.start(calls, key.clone(), calls.requestTimeoutNs(), WatchDelivery.Subject.PLAIN, listener);
     }
 
     /**

@@ -18,8 +18,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ApiParityTest {
 
     /** These send nothing, or lead to another API. */
-    private static final Set<String> WITHOUT_TWIN =
-            Set.of("async", "atomic", "callbacks", "close", "explain", "metrics", "nodes", "replication", "ringHealth");
+    private static final Set<String> WITHOUT_TWIN = Set.of(
+            "async",
+            "atomic",
+            "callbacks",
+            "close",
+            "explain",
+            "metrics",
+            "nodes",
+            "replication",
+            "ringHealth",
+            "watch",
+            "watchHolder");
 
     @ParameterizedTest
     @ValueSource(

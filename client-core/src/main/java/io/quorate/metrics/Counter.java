@@ -128,5 +128,17 @@ public enum Counter {
     /** Prepares and accepts that lost against another client. */
     ATOMIC_CONFLICTS,
     /** Operations on atomic keys that failed, and may have been applied. */
-    FAILED_IN_DOUBT
+    FAILED_IN_DOUBT,
+    /**
+     * Questions to the change feeds of nodes.
+     *
+     * @since 0.7.0
+     */
+    FEED_REQUESTS,
+    /**
+     * Gaps in a change feed, after which copies are read again.
+     *
+     * @since 0.7.0
+     */
+    FEED_GAPS
 }

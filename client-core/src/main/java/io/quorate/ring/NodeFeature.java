@@ -24,7 +24,14 @@ public enum NodeFeature {
      *
      * @since 0.7.0
      */
-    LIMITER_WRITES(8);
+    LIMITER_WRITES(8),
+
+    /**
+     * It answers {@code ReplicaRequest.CHANGES}.
+     *
+     * @since 0.7.0
+     */
+    CHANGE_FEED(16);
 
     private final long bit;
 

@@ -62,6 +62,14 @@ public interface ReplicaRequest {
      */
     byte WITHDRAW = 10;
 
+    /**
+     * Asks which keys under a prefix have changed. The replica holds it until one has, or briefly. Sent only on a connection that
+     * {@linkplain ReplicaConnection#carriesHeld carries it}. {@code proto/STREAM.md} has its fields.
+     *
+     * @since 0.7.0
+     */
+    byte CHANGES = 11;
+
     /** Flag of a store: the value is a tombstone, {@link #valueLength()} is 0. */
     int FLAG_TOMBSTONE = 1;
 
@@ -252,10 +260,10 @@ public interface ReplicaRequest {
      * Whether a replica may hold a kind of request back on purpose. The wait then says nothing of its health.
      *
      * @param kind the kind of request
-     * @return true for {@link #QUEUED_PREPARE}
+     * @return true for {@link #QUEUED_PREPARE} and {@link #CHANGES}
      * @since 0.7.0
      */
     static boolean mayBeHeld(final byte kind) {
-        return kind == QUEUED_PREPARE;
+        return kind == QUEUED_PREPARE || kind == CHANGES;
     }
 }

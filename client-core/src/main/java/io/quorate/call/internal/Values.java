@@ -2,9 +2,16 @@ package io.quorate.call.internal;
 
 import io.quorate.engine.OperationView;
 import io.quorate.error.ErrorDetails;
+import io.quorate.error.Outcome;
+import io.quorate.error.UndecodableValueException;
 import io.quorate.error.ValidationException;
+import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,5 +84,22 @@ public final class Values {
      */
     public static String lengthOf(final byte @Nullable [] value) {
         return value == null ? "(value not fetched)" : value.length + " bytes";
+    }
+
+    /** Runs a user's codec on the value of a key. */
+    public static <V> V decode(
+            final Supplier<byte[]> key,
+            final byte[] bytes,
+            final @Nullable Version version,
+            final Function<byte[], V> codec) {
+        try {
+            return Objects.requireNonNull(codec.apply(bytes), "the codec has returned null");
+        } catch (final RuntimeException e) {
+            throw new UndecodableValueException(
+                    "the value of key \"" + KeyText.of(key.get()) + "\", version " + version + ", " + bytes.length
+                            + " bytes, cannot be decoded: use the codec that wrote it, or put or delete the key",
+                    new String(key.get(), StandardCharsets.UTF_8),
+                    new ErrorDetails(Outcome.NOT_APPLIED, version, false, List.of(), e));
+        }
     }
 }

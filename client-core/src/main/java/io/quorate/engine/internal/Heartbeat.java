@@ -1,6 +1,8 @@
 package io.quorate.engine.internal;
 
 import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.feed.Feeds;
+import io.quorate.engine.internal.local.KeyWatches;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.ReadRepairer;
 import io.quorate.engine.internal.read.ReadPlanner;
@@ -26,6 +28,8 @@ final class Heartbeat {
     private final ReadPlanner reads;
     private final AtomicEngine atomic;
     private final OpenBatches batches;
+    private final Feeds feeds;
+    private final KeyWatches watches;
 
     private final GuardedListener listener;
     private final Env env;
@@ -38,6 +42,8 @@ final class Heartbeat {
             final ReadPlanner reads,
             final AtomicEngine atomic,
             final OpenBatches batches,
+            final Feeds feeds,
+            final KeyWatches watches,
             final GuardedListener listener,
             final Env env) {
         this.shards = shards;
@@ -46,6 +52,8 @@ final class Heartbeat {
         this.reads = reads;
         this.atomic = atomic;
         this.batches = batches;
+        this.feeds = feeds;
+        this.watches = watches;
 
         this.listener = listener;
         this.env = env;
@@ -82,6 +90,8 @@ final class Heartbeat {
             reads.tick(nowNs);
             atomic.tick();
             batches.tick(nowNs);
+            feeds.tick();
+            watches.tick();
         } catch (final Throwable fault) {
             listener.onFault(TIMER, fault);
             // Wake up again soon, for anything that could not request its next wake-up.

@@ -5,6 +5,9 @@ import io.quorate.engine.NodeStatus;
 import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
 import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.feed.Feeds;
+import io.quorate.engine.internal.local.CopyReads;
+import io.quorate.engine.internal.local.KeyWatches;
 import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
@@ -95,6 +98,9 @@ public final class QuorumEngine implements Engine {
     private final ChunkStart chunks;
     private final OpenBatches batches;
     private final AtomicEngine atomic;
+    private final Feeds feeds;
+    private final CopyReads copyReads;
+    private final KeyWatches watches;
     private final RingManager rings;
     private final Heartbeat heartbeat;
     private final Watchdog watchdog;
@@ -163,8 +169,9 @@ public final class QuorumEngine implements Engine {
         final ReadPlanner reads = new ReadPlanner(config, env, metrics);
         final Admission admission = new Admission(config.policy(), replication);
         this.stamps = new Stamps(env);
+        this.feeds = new Feeds(env, topology, replication, metrics, listener);
         final OperationAccounting accounting =
-                new OperationAccounting(env, stamps, attemptTimeoutNs, metrics, listener, topology);
+                new OperationAccounting(env, stamps, attemptTimeoutNs, metrics, listener, topology, feeds.copies());
         final OperationSetup setup =
                 new OperationSetup(config, replication, protocol, env, admission, stamps, accounting);
         this.repairer = new ReadRepairer(
@@ -190,19 +197,10 @@ public final class QuorumEngine implements Engine {
                 newChunkSlots(new HandOver(protocol, slots, setup, reads), setup, reads, accounting);
         this.chunks = new ChunkStart(
                 replication, gate, env, running, topology, admission, chunkSlots, reads, stamps, accounting);
-        final PhaseStart phases = new PhaseStart(env, topology, admission, slots, shards, setup, window);
-        this.atomic = new AtomicEngine(
-                config.policy(),
-                env,
-                running,
-                gate,
-                start::noteTimeout,
-                phases,
-                stamps,
-                shards,
-                accounting,
-                metrics,
-                listener);
+        this.atomic = newAtomicEngine(
+                config, new PhaseStart(env, topology, admission, slots, shards, setup, window), accounting);
+        this.copyReads = new CopyReads(env, start, atomic);
+        this.watches = new KeyWatches(env, feeds, copyReads);
 
         // Nodes and their ring.
         this.rings = new RingManager(
@@ -212,11 +210,11 @@ public final class QuorumEngine implements Engine {
                 metrics,
                 listener,
                 topology,
-                (descriptor, watcher) ->
-                        new Node(descriptor, config, replication, env, transport, metrics, listener, watcher, shards),
+                (descriptor, watcher) -> new Node(
+                        descriptor, config, replication, env, transport, metrics, listener, watcher, shards, feeds),
                 start::longestTimeoutNs,
                 shards::onRingChanged);
-        this.heartbeat = new Heartbeat(shards, rings, repairer, reads, atomic, batches, listener, env);
+        this.heartbeat = new Heartbeat(shards, rings, repairer, reads, atomic, batches, feeds, watches, listener, env);
         this.watchdog = new Watchdog(shards.stuck(), atomic, heartbeat, gate, stuckThreads, env);
 
         slots.makeSlotsWith(index -> new OperationSlot(
@@ -234,6 +232,23 @@ public final class QuorumEngine implements Engine {
                 env,
                 metrics,
                 listener));
+    }
+
+    private AtomicEngine newAtomicEngine(
+            final EngineConfig config, final PhaseStart phases, final OperationAccounting accounting) {
+        return new AtomicEngine(
+                config.policy(),
+                env,
+                running,
+                gate,
+                start::noteTimeout,
+                phases,
+                stamps,
+                shards,
+                feeds,
+                accounting,
+                metrics,
+                listener);
     }
 
     private SlotPool<ChunkSlot> newChunkSlots(
@@ -489,7 +504,12 @@ public final class QuorumEngine implements Engine {
         if (type.isInstance(batches)) {
             return type.cast(batches);
         }
-        return type.isInstance(stamps) ? type.cast(stamps) : Engine.super.part(type);
+        for (final Object part : List.of(stamps, feeds, copyReads, watches)) {
+            if (type.isInstance(part)) {
+                return type.cast(part);
+            }
+        }
+        return Engine.super.part(type);
     }
 
     @Override
@@ -507,6 +527,7 @@ public final class QuorumEngine implements Engine {
         if (!running.compareAndSet(true, false)) {
             return;
         }
+        watches.close();
         batches.beginDrain();
         atomic.endWaits();
         awaitIdle(drainNs);

@@ -293,7 +293,8 @@ final class Pairs {
                 purgedUpTo,
                 isShortSet ? new Clocks(NO_CLOCKS, askedNs, nowNs) : clocks(nowNs),
                 fate,
-                (byte) (isQueued() ? queues.marks() : 0));
+                (byte) (isQueued() ? queues.marks() : 0),
+                (byte) answeredMask);
     }
 
     private Clocks clocks(final long nowNs) {

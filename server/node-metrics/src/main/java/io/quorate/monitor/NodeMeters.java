@@ -36,7 +36,8 @@ final class NodeMeters implements MeterBinder, AutoCloseable {
         "accept",
         "read_pair",
         "queued_prepare",
-        "withdraw"
+        "withdraw",
+        "changes"
     };
     /** By {@link #outcome}. */
     private static final String[] OUTCOMES = {"answered", "refused", "overloaded", "stale_epoch", "maybe_applied"};

@@ -171,6 +171,10 @@ final class AtomicExchange implements ReplySink {
         stepReply.begin(null, this, step);
         stepReply.allow(reserve);
         try {
+            final StorageNode node = answer.node();
+            if (kind == ReplicaRequest.ACCEPT && node != null) {
+                stepReply.noteEndIn(node.feeds(), step);
+            }
             engine.store(step, stepReply);
         } catch (final Throwable e) {
             onFault(e);

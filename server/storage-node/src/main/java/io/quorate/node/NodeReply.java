@@ -4,6 +4,7 @@ import io.quorate.node.internal.memory.Lookup;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.ReplyFields;
+import io.quorate.transport.internal.fields.FeedFields;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +47,14 @@ public final class NodeReply extends ReplyFields implements Refusals {
 
     private Reserve reserve = Reserve.NONE;
     private boolean lackedSpace;
+
+    private @Nullable ChangeFeeds feeds;
+    private boolean isChange;
+
+    /** A copy of the key that is being written; of length 0 if nobody subscribed when the write began. */
+    private byte[] changedKey = NO_KEY;
+
+    private int changedKeyLength;
 
     /** Creates an empty reply. */
     public NodeReply() {}
@@ -204,8 +213,45 @@ public final class NodeReply extends ReplyFields implements Refusals {
         stores = ReplicaRequest.mayWrite(request);
         setNodeWallMs(0);
         lackedSpace = false;
+        isChange = false;
         allow(Reserve.NONE);
         clear();
+    }
+
+    /** Call it before a write goes to the engine. Its end is then noted before anybody hears of it. */
+    void noteEndIn(final ChangeFeeds changes, final ReplicaRequest write) {
+        if (feeds != changes) {
+            feeds = changes;
+        }
+        changedKeyLength = changes.hasSubscribers() ? write.keyLength() : 0;
+        if (changedKeyLength > 0) {
+            if (changedKey.length < changedKeyLength) {
+                changedKey = new byte[changedKeyLength];
+            }
+            write.bytes().get(write.keyOffset(), changedKey, 0, changedKeyLength);
+        }
+        isChange = true;
+    }
+
+    /** Also if the write has changed nothing: it acknowledges a version whose own write may not have been noted yet. */
+    private void noteChange(final ChangeFeeds changes, final int fate) {
+        if (fate != AnswerListener.ANSWERED && fate != ReplicaListener.MAYBE_APPLIED) {
+            return;
+        }
+        if (changedKeyLength == 0) {
+            changes.noteUnknown();
+            return;
+        }
+        try {
+            changes.note(
+                    changedKey,
+                    changedKeyLength,
+                    fate == AnswerListener.ANSWERED
+                            ? FeedFields.versionId(timestamp(), writerId())
+                            : FeedFields.ANY_VERSION);
+        } catch (final RuntimeException | Error fault) {
+            changes.noteUnknown();
+        }
     }
 
     void allow(final Reserve allowed) {
@@ -296,6 +342,9 @@ public final class NodeReply extends ReplyFields implements Refusals {
         if (!isOpen || receiver == null) {
             throw new IllegalStateException("this reply has no request to answer: it was answered already");
         }
+        if (isChange && feeds != null && feeds.hasSubscribers()) {
+            noteChange(feeds, fate);
+        }
         final AnswerListener answerListener = listener;
         if (answerListener != null && node != null) {
             listener = null;
@@ -320,5 +369,11 @@ public final class NodeReply extends ReplyFields implements Refusals {
                     (int) Math.min(Integer.MAX_VALUE - 8, Math.max(length, 2L * buffer.capacity())));
         }
         return buffer;
+    }
+
+    /** Null for a reply that no node has begun. */
+    @Nullable
+    StorageNode node() {
+        return node;
     }
 }

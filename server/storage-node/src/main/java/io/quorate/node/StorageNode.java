@@ -62,6 +62,7 @@ public final class StorageNode implements AutoCloseable {
     private final ContestedKeys contested = new ContestedKeys();
     private final HeldRequests held;
     private final KeyQueues queues;
+    private final ChangeFeeds feeds;
     private volatile @Nullable AnswerListener listener;
     private volatile @Nullable PeerProtocol sync;
     private volatile @Nullable String whyNoAtomicKeys;
@@ -88,6 +89,7 @@ public final class StorageNode implements AutoCloseable {
         this.store = new LocalStore(config, engine, env, this::writeUnchecked);
         this.held = new HeldRequests(env);
         this.queues = new KeyQueues(held, engine.syncsInOrder());
+        this.feeds = new ChangeFeeds(held, store.ballots(), env::random);
     }
 
     /**
@@ -138,6 +140,11 @@ public final class StorageNode implements AutoCloseable {
                     reply.setValue(encoded, 0, encoded.limit());
                     reply.complete();
                 }
+                case ReplicaRequest.CHANGES -> {
+                    if (current.admits(request, reply, false)) {
+                        feeds.serve(request, config.maxKeyBytes(), reply);
+                    }
+                }
                 default -> validator.refuseKind(request, reply);
             }
         } catch (final Throwable e) {
@@ -150,7 +157,7 @@ public final class StorageNode implements AutoCloseable {
     private long features() {
         return NodeFeature.CACHE_WRITES.bit()
                 | NodeFeature.LIMITER_WRITES.bit()
-                | (held.isOn() ? NodeFeature.TURNS.bit() : 0)
+                | (held.isOn() ? NodeFeature.TURNS.bit() | NodeFeature.CHANGE_FEED.bit() : 0)
                 | (takesShortSets ? NodeFeature.SHORT_SETS.bit() : 0);
     }
 
@@ -206,6 +213,7 @@ public final class StorageNode implements AutoCloseable {
                 reply.allow(Reserve.PART);
             }
             final LongSupplier clock = frame == null ? wallClock : frame.wallClock();
+            reply.noteEndIn(feeds, request);
             engine.store(store.grace().isLate(request, current.state, clock) ? onlyIfHeld(request) : request, reply);
         }
     }
@@ -256,7 +264,7 @@ public final class StorageNode implements AutoCloseable {
     }
 
     /**
-     * Lets the node hold requests back, so that rivals for an atomic key can queue. Its server calls this. Their answers then come on the
+     * Lets the node hold requests back, so that rivals for an atomic key can queue, and clients can follow changes. Its server calls this. Their answers then come on the
      * timer's thread, or on one that handles another request.
      *
      * @param timer runs until {@link #releaseHeldRequests}
@@ -274,6 +282,7 @@ public final class StorageNode implements AutoCloseable {
     public void releaseHeldRequests() {
         held.use(null);
         queues.release();
+        feeds.release();
     }
 
     /**
@@ -513,6 +522,11 @@ public final class StorageNode implements AutoCloseable {
                         () -> floorLeadMs() / 1e3),
                 NodeMeter.gauge(
                         "quorate.node.held", null, "Requests that the node holds back on purpose.", held::count),
+                NodeMeter.gauge(
+                        "quorate.node.subscriptions",
+                        null,
+                        "Subscriptions to the change feed: of near caches, and of clients with watches.",
+                        feeds::count),
                 NodeMeter.counter(
                         "quorate.node.pulled.writes",
                         "Writes that the node lacked and has pulled: in repairs, rebuilds and changes of members.",
@@ -571,6 +585,10 @@ public final class StorageNode implements AutoCloseable {
         return new RequestValidator(config.maxKeyBytes(), config.maxValueBytes(), config.maxAheadMs(), clock);
     }
 
+    ChangeFeeds feeds() {
+        return feeds;
+    }
+
     NodeRing ring() {
         return ring;
     }
@@ -588,6 +606,7 @@ public final class StorageNode implements AutoCloseable {
         reply.begin(this, sink, request);
         reply.allow(reserve);
         try {
+            reply.noteEndIn(feeds, request);
             engine.store(request, reply);
         } catch (final RuntimeException e) {
             reply.fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, e.toString());

@@ -124,7 +124,8 @@ final class InProcessConnection implements ReplicaConnection {
     public boolean carriesHeld(final byte kind) {
         // Turns run update functions on the scheduler's one thread. Without planned faults, no call may depend on that.
         final NodePort port = transport.cluster().port(node.address());
-        return port != null && !port.faults().isNone();
+        return kind != ReplicaRequest.QUEUED_PREPARE
+                || (port != null && !port.faults().isNone());
     }
 
     @Override

@@ -71,6 +71,8 @@ class EveryMethodTest {
             "withExpiry",
             "withLeaseText",
             "asCache",
+            "watch",
+            "watchHolder",
             "rateLimiter",
             "withLease",
             "cancel",

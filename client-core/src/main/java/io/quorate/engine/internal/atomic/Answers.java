@@ -78,6 +78,7 @@ final class Answers {
 
     private void end(final AtomicCall call, final @Nullable QuorateException error) {
         call.driver = null;
+        accounting.dropCopies(call.kind.code(), call.key, 0, call.key.length);
         gate.leave(call.bytes);
         final long tookNs = env.nowNs() - call.beginNs;
         accounting.countEnd(call.kind.code(), error, tookNs);

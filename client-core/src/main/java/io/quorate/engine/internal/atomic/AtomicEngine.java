@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.atomic;
 
+import io.quorate.engine.internal.feed.Feeds;
 import io.quorate.engine.internal.limit.Allowances;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
@@ -44,6 +45,7 @@ public final class AtomicEngine {
     private final ClientMetrics metrics;
     private final GuardedListener listener;
     private final Stamps stamps;
+    private final Feeds feeds;
     private final KeyDrivers drivers;
     private final AtomicReference<@Nullable Allowances> allowances = new AtomicReference<>();
 
@@ -57,6 +59,7 @@ public final class AtomicEngine {
             final PhaseStart phases,
             final Stamps stamps,
             final Shards shards,
+            final Feeds feeds,
             final OperationAccounting accounting,
             final ClientMetrics metrics,
             final GuardedListener listener) {
@@ -69,6 +72,7 @@ public final class AtomicEngine {
         this.metrics = metrics;
         this.listener = listener;
         this.stamps = stamps;
+        this.feeds = feeds;
         final BallotSource ballots = new BallotSource(env, stamps);
         this.drivers = new KeyDrivers(
                 env,
@@ -91,6 +95,18 @@ public final class AtomicEngine {
             allowances.compareAndSet(null, new Allowances(env));
         }
         return Objects.requireNonNull(allowances.get());
+    }
+
+    Feeds feeds() {
+        return feeds;
+    }
+
+    /** Throws what a get of this key, plain or atomic, would fail with before it is sent. */
+    public void checkKey(final byte[] key) {
+        final QuorateException refusal = refusalOf(key, null, null);
+        if (refusal != null) {
+            throw refusal;
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.atomic;
 
+import io.quorate.engine.internal.feed.Feeds;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
@@ -34,6 +35,10 @@ final class LeaseCalls {
 
     Env env() {
         return drivers.env;
+    }
+
+    Feeds feeds() {
+        return engine.feeds();
     }
 
     long roundTripNs() {

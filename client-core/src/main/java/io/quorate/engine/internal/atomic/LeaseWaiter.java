@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Unless its client has seen waiters, it begins with a claim, and reads the queue beside the claim's prepare. So a lease
  * that nobody wants takes two round trips.
  *
- * <p>{@link LeasePace} says how often it reads. Of one client's waiters, a {@link WaiterGroup}, only the first reads at all.
+ * <p>{@link LeasePace} says how often it reads, and a {@link ReleaseHint} ends the pause of the one that is next. Of one client's waiters, a {@link WaiterGroup}, only the first reads at all.
  * {@link WaiterStage} has its states. {@link Vacancy} says when it may pass dead waiters. It then removes them, and one that was only paused joins again.
  *
  * <p><b>Threads.</b> The public methods on any; the rest within the {@link Mailbox}.
@@ -88,6 +88,7 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
     private @Nullable QueuePosition position;
     private @Nullable LeasePace pace;
     private @Nullable Vacancy vacancy;
+    private @Nullable ReleaseHint hint;
 
     /** Whether the queue may list this waiter. */
     private boolean mayBeQueued;
@@ -195,6 +196,7 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
     }
 
     private void follow() {
+        stopHint();
         position = null;
         pace = null;
         vacancy = null;
@@ -397,7 +399,33 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
         pace = Objects.requireNonNullElseGet(pace, LeasePace::new);
         final long pauseNs =
                 pace.pauseNs(ahead().size(), nowNs - position().holderSinceNs(), nowNs, calls.roundTripNs());
+        if (isNext() && (pauseNs == 0 || (hint != null && hint.take()))) {
+            // While the lease is held, a claim is a mere read. Once it is free, it saves one.
+            pauseFor(0, this::claim);
+            return;
+        }
+        if (isNext() && hint == null) {
+            hint = new ReleaseHint(calls, key, () -> guarded(this::onHint));
+            hint.start();
+        }
         pollAfter(Math.min(pauseNs, vacancy().longestPauseNs(graceNs())));
+    }
+
+    private boolean isNext() {
+        return position().standing() == Standing.QUEUED && ahead().isEmpty();
+    }
+
+    private void onHint() {
+        if (stage instanceof WaiterStage.Paused && isNext() && hint != null && hint.take()) {
+            claim();
+        }
+    }
+
+    private void stopHint() {
+        if (hint != null) {
+            hint.stop();
+            hint = null;
+        }
     }
 
     private void pollAfter(final long pauseNs) {
@@ -555,6 +583,7 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
 
     private void retire(final @Nullable Verdict claim) {
         enter(Step.ENDED);
+        stopHint();
         siblings.remove(this);
         if (group != null) {
             group.remove(this);

@@ -69,6 +69,15 @@ public final class Correlation {
         return sequence | Long.MIN_VALUE;
     }
 
+    /** Apart from those of ring requests, which count up from the lowest number. */
+    public static long ofFeed(final long sequence) {
+        return -sequence;
+    }
+
+    static boolean isOfFeed(final long correlationId) {
+        return correlationId < 0 && correlationId > Long.MIN_VALUE / 2;
+    }
+
     public static int slot(final long correlationId) {
         return (int) (correlationId >>> SLOT_SHIFT) & (MAX_SLOTS - 1);
     }

@@ -41,6 +41,7 @@ public final class Node {
     private final GuardedListener listener;
     private final RingWatcher rings;
     private final ReplyReceiver replies;
+    private final FeedReceiver feeds;
 
     private final NodeHealth health;
     private final NodeRecovery recovery;
@@ -88,6 +89,7 @@ public final class Node {
     private volatile long features;
 
     private volatile boolean hasToldFeatures;
+    private volatile int declaredWriteQuorum;
 
     private final ProbeSchedule probes;
 
@@ -104,7 +106,8 @@ public final class Node {
             final ClientMetrics metrics,
             final GuardedListener listener,
             final RingWatcher rings,
-            final ReplyReceiver replies) {
+            final ReplyReceiver replies,
+            final FeedReceiver feeds) {
         this.descriptor = descriptor;
         this.timing = config.timing();
         this.env = env;
@@ -113,6 +116,7 @@ public final class Node {
         this.listener = listener;
         this.rings = rings;
         this.replies = replies;
+        this.feeds = feeds;
         this.health = new NodeHealth(config.limits().failuresUntilSick());
         this.recovery = new NodeRecovery(health, timing.attemptTimeoutNs() / 2, env.nowNs());
         this.latency = metrics.node(descriptor.name());
@@ -519,6 +523,12 @@ public final class Node {
         space = state.space();
         features = state.features();
         hasToldFeatures = true;
+        declaredWriteQuorum = state.cluster() == null ? 0 : state.cluster().safeWriteQuorum();
+    }
+
+    /** The lowest W that its cluster provides for, or 0 if it has not said. */
+    public int declaredWriteQuorum() {
+        return declaredWriteQuorum;
     }
 
     public boolean has(final NodeFeature feature) {
@@ -639,7 +649,9 @@ public final class Node {
 
         @Override
         public void onReply(final long correlationId, final ReplicaReply reply) {
-            if (Correlation.isBackground(correlationId)) {
+            if (Correlation.isOfFeed(correlationId)) {
+                feeds.onReply(correlationId, reply);
+            } else if (Correlation.isBackground(correlationId)) {
                 rings.onReply(Node.this, correlationId, reply);
             } else {
                 replies.onReply(Node.this, correlationId, reply);
@@ -648,7 +660,9 @@ public final class Node {
 
         @Override
         public void onFailure(final long correlationId, final int fate, final int code, final @Nullable String detail) {
-            if (Correlation.isBackground(correlationId)) {
+            if (Correlation.isOfFeed(correlationId)) {
+                feeds.onFailure(correlationId, fate, code, detail);
+            } else if (Correlation.isBackground(correlationId)) {
                 rings.onFailure(Node.this, correlationId, code, detail);
             } else {
                 replies.onFailure(Node.this, correlationId, fate, code, detail);

@@ -148,6 +148,7 @@ final class ChunkAnswer {
 
     /** Once it {@link #isComplete}: frees the keys' capacity, and answers the batch unless another thread has. */
     void give(final long nowNs) {
+        keys.dropCopies(accounting);
         if (!tryCount()) {
             gate.freeBytes(owedBytes);
             return;
@@ -253,6 +254,7 @@ final class ChunkAnswer {
             chunk = null;
             // Their bytes stay counted for as long as the slot holds them.
             gate.leaveAll(isCounted ? 0 : owedCount, 0);
+            keys.dropCopies(accounting);
             fault = tellFromOutside(answered, decision, cause, nowNs - keys.calledNs(), events);
         }
         try {

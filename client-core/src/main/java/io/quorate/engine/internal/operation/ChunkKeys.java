@@ -172,6 +172,12 @@ final class ChunkKeys {
         return topology().ring();
     }
 
+    void dropCopies(final OperationAccounting accounting) {
+        for (int key = 0; key < count && !areGets(); key++) {
+            accounting.dropCopies(operation, buffer.array(), ints[key * INTS + OFFSET], ints[key * INTS + KEY_LENGTH]);
+        }
+    }
+
     // ---- of one key
 
     int bytesOf(final int key) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Valid only during the decision, on the shard of the slot. <b>Allocation.</b> Only {@link #error()} of a failed
  * operation.
  */
-final class DecisionView implements OperationView {
+public final class DecisionView implements OperationView {
 
     private final OperationFacts facts;
     private final OutgoingRequest request;
@@ -105,5 +105,10 @@ final class DecisionView implements OperationView {
     PhaseResult phaseResult() {
         final QuorateException failure = error();
         return failure == null ? PhaseMachine.resultOf(state) : new PhaseResult.Failed(failure, state.mayHaveApplied());
+    }
+
+    /** For a get: bit mask of the replicas that have answered with its version or an older one. */
+    public int replicasNotAhead() {
+        return state.replicasNotAhead();
     }
 }

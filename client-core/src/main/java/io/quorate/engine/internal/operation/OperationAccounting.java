@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.OperationView;
+import io.quorate.engine.internal.feed.Copies;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
@@ -46,6 +47,7 @@ public final class OperationAccounting {
     private final ClientMetrics metrics;
     private final GuardedListener listener;
     private final CurrentTopology topology;
+    private final Copies copies;
     private final ReplyMedian median;
 
     public OperationAccounting(
@@ -54,18 +56,34 @@ public final class OperationAccounting {
             final long attemptTimeoutNs,
             final ClientMetrics metrics,
             final GuardedListener listener,
-            final CurrentTopology topology) {
+            final CurrentTopology topology,
+            final Copies copies) {
         this.env = env;
         this.stamps = stamps;
         this.metrics = metrics;
         this.listener = listener;
         this.topology = topology;
+        this.copies = copies;
         this.median = new ReplyMedian(INITIAL_MEDIAN_NS, MIN_MEDIAN_NS, attemptTimeoutNs);
     }
 
     /** The median reply time. */
     long medianReplyNs() {
         return median.medianNs();
+    }
+
+    /** Drops the local copies of a key if the operation writes it. Call it before the caller learns of its end. Never throws. */
+    public void dropCopies(final byte operation, final byte[] key, final int offset, final int length) {
+        if (copies.isUsed()
+                && (operation == OperationCodes.PUT
+                        || operation == OperationCodes.DELETE
+                        || operation == OperationCodes.ATOMIC_WRITE)) {
+            try {
+                copies.onOwnWrite(key, offset, length, operation == OperationCodes.ATOMIC_WRITE);
+            } catch (final Throwable fault) {
+                listener.onFault(SendingSlot.EVENT, fault);
+            }
+        }
     }
 
     void begun(final byte operation, final int count) {

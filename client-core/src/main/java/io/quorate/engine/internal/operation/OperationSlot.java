@@ -861,6 +861,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
         // Before it leaves the count of undecided operations, so that a drain never misses it in both counts.
         shard.onDecided(this);
+        request.dropCopies(operation, accounting);
         needsFullReset |= decision != Decision.OK;
         final DecisionHandler answered = handler;
         // A listener may block, so the watchdog keeps the right to answer until that has returned.
@@ -924,6 +925,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
                     : null;
             final RefusedView failed = new RefusedView(Failures.fromOutside(kind, decision, sent, tookNs, cause));
             final Runnable answer = () -> answer(to, failed, call);
+            request.dropCopies(kind, accounting);
             if (right.tryTake(seen)) {
                 try {
                     if (!AnswerRight.isCounted(seen) && !OperationCodes.isPhase(kind)) {

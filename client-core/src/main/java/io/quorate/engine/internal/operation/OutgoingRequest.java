@@ -175,6 +175,12 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
         }
     }
 
+    void dropCopies(final byte operation, final OperationAccounting accounting) {
+        if (!OperationCodes.isPhase(operation)) {
+            accounting.dropCopies(operation, buffer.array(), KEY_OFFSET, keyLength);
+        }
+    }
+
     byte[] copyOfKey() {
         final byte[] key = new byte[keyLength];
         buffer.view().get(KEY_OFFSET, key);

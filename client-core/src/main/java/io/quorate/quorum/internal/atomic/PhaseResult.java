@@ -21,6 +21,7 @@ public sealed interface PhaseResult {
      * @param clocks the replicas' clocks
      * @param fate null unless an accept has lost, and no replica is known to have stored it
      * @param queueMarks for a queued prepare: the marks of {@code TurnFields} that any replica has set
+     * @param replicas bit mask of those that have answered
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Answered(
@@ -34,7 +35,8 @@ public sealed interface PhaseResult {
             long purgedUpTo,
             Clocks clocks,
             @Nullable AcceptFate fate,
-            byte queueMarks)
+            byte queueMarks,
+            byte replicas)
             implements PhaseResult {
         public Answered withoutFate() {
             return new Answered(
@@ -48,7 +50,8 @@ public sealed interface PhaseResult {
                     purgedUpTo,
                     clocks,
                     null,
-                    queueMarks);
+                    queueMarks,
+                    replicas);
         }
 
         /** Whether a replica has refused the ballot for its age. No real promise has the writer that it then reports. */

@@ -84,8 +84,13 @@ final class Crowd {
     }
 
     CompletableFuture<Verdict> call(final int client, final Change change, final long timeoutNs) {
+        return call(engine(client), KEY, change, timeoutNs);
+    }
+
+    static CompletableFuture<Verdict> call(
+            final AtomicEngine engine, final byte[] key, final Change change, final long timeoutNs) {
         final CompletableFuture<Verdict> future = new CompletableFuture<>();
-        engine(client).change(KEY, null, change, timeoutNs, new AtomicCall.Handler() {
+        engine.change(key, null, change, timeoutNs, new AtomicCall.Handler() {
             @Override
             public void onVerdict(final Verdict verdict) {
                 future.complete(verdict);

@@ -22,6 +22,7 @@ final class PlantedPatternsTest {
                         Stream.of(AtomicBug.values()).map(bug -> named(bug.name(), bug.edits)),
                         Stream.of(SetBugTest.Bug.values()).map(bug -> named(bug.name(), bug.edits)),
                         Stream.of(TurnBugTest.Bug.values()).map(bug -> named(bug.name(), List.of(bug.edit))),
+                        Stream.of(NearBugTest.Bug.values()).map(bug -> named(bug.name(), List.of(bug.edit))),
                         Stream.of(BatchBugTest.Bug.values()).map(bug -> named(bug.name(), List.of(bug.edit))),
                         Stream.of(AccidentBugTest.Bug.values()).map(bug -> named(bug.name(), List.of(bug.edit))))
                 .flatMap(bugs -> bugs);

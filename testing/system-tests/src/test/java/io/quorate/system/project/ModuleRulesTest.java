@@ -299,6 +299,7 @@ class ModuleRulesTest {
      */
     private static final List<String> MAY_LOOK_UP = List.of(
             "io.quorate.ByteEntries",
+            "io.quorate.engine.internal.feed.Copies",
             "io.quorate.engine.internal.operation.RepairQueue",
             "io.quorate.engine.internal.ring.PendingRingRequests",
             "io.quorate.node.DefaultFacts",
@@ -502,6 +503,7 @@ class ModuleRulesTest {
                         "io.quorate.transport.redis..",
                         "io.quorate.redis..",
                         "io.quorate.jackson..",
+                        "io.quorate.near..",
                         "io.quorate.micrometer..",
                         "io.quorate.opentelemetry.."))
                 .and(not(serverCode()));

@@ -30,6 +30,7 @@ final class EventText {
                     case ReplicaRequest.READ_PAIR -> "READ_PAIR";
                     case ReplicaRequest.QUEUED_PREPARE -> "QUEUED_PREPARE";
                     case ReplicaRequest.WITHDRAW -> "WITHDRAW";
+                    case ReplicaRequest.CHANGES -> "CHANGES";
                     case ReplicaRequest.RING_STATE -> "RING_STATE";
                     default -> "kind " + request.kind();
                 };

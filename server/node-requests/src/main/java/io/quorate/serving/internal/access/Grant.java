@@ -22,7 +22,8 @@ public final class Grant {
     /** The least role for a request, whatever its key. */
     static Role needed(final ReplicaRequest request) {
         return switch (request.kind()) {
-            case ReplicaRequest.READ, ReplicaRequest.READ_VERSION, ReplicaRequest.RING_STATE -> Role.READ;
+            case ReplicaRequest.READ, ReplicaRequest.READ_VERSION, ReplicaRequest.RING_STATE, ReplicaRequest.CHANGES ->
+                Role.READ;
             case ReplicaRequest.READ_PAIR -> ReplicaRequest.mayWrite(request) ? Role.WRITE : Role.READ;
             case ReplicaRequest.STORE,
                     ReplicaRequest.REPAIR,

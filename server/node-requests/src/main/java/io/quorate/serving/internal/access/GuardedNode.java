@@ -40,7 +40,8 @@ public final class GuardedNode implements NodeHandler {
             if (Grant.needed(request) == Role.ADMIN) {
                 log.admin(principal.name(), address, actionOf(request));
             }
-            node.handle(request, reply, sink);
+            node.handle(
+                    request, reply, request.kind() == ReplicaRequest.CHANGES ? checkedAtItsEnd(request, sink) : sink);
         } else if (isWriteBack(request) && grant.includes(Role.READ) && grant.covers(request)) {
             askInstead(request, reply, sink);
         } else if (request.kind() == ReplicaRequest.READ_PAIR && grant.includes(Role.READ) && grant.covers(request)) {
@@ -49,6 +50,28 @@ public final class GuardedNode implements NodeHandler {
         } else {
             sink.onFailure(reply, ReplicaListener.REFUSED, ReplicaListener.CODE_PERMISSION_DENIED, refusalOf(request));
         }
+    }
+
+    /** A held question must tell of no change that came after its permission was revoked. */
+    private ReplySink checkedAtItsEnd(final ReplicaRequest request, final ReplySink sink) {
+        final ReplicaRequest asked = new NodeRequest().begin(request.kind()).key(keyOf(request));
+        return new ReplySink() {
+            @Override
+            public void onReply(final NodeReply answer) {
+                if (principal.grant().allows(asked)) {
+                    sink.onReply(answer);
+                } else {
+                    onFailure(
+                            answer, ReplicaListener.REFUSED, ReplicaListener.CODE_PERMISSION_DENIED, refusalOf(asked));
+                }
+            }
+
+            @Override
+            public void onFailure(
+                    final NodeReply answer, final int fate, final int code, final @Nullable String detail) {
+                sink.onFailure(answer, fate, code, detail);
+            }
+        };
     }
 
     private static boolean isWriteBack(final ReplicaRequest request) {
@@ -118,6 +141,8 @@ public final class GuardedNode implements NodeHandler {
                             ReplicaRequest.ACCEPT,
                             ReplicaRequest.QUEUED_PREPARE,
                             ReplicaRequest.WITHDRAW -> ReplicaRequest.mayWrite(request) ? "write atomic" : "get atomic";
+                    case ReplicaRequest.CHANGES ->
+                        request.keyLength() == 0 ? "follow all keys" : "follow all that starts like";
                     case ReplicaRequest.RING_STATE -> "read the ring";
                     default -> "send requests of kind " + request.kind();
                 };

@@ -53,6 +53,11 @@ public final class BallotFloor {
         return writes.enter();
     }
 
+    /** Runs an action once the writes that are in flight have ended: at once, or on the thread of the last. */
+    public void afterWrites(final Runnable action) {
+        writes.afterCurrent(action);
+    }
+
     /** Whether no client can store a value up to this timestamp any more, however long a thread or the disk has stalled. */
     public boolean hasSettledAt(final long timestamp) {
         return Long.compareUnsigned(settledFloor, timestamp) >= 0;

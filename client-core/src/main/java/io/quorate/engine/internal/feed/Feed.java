@@ -1,0 +1,268 @@
+package io.quorate.engine.internal.feed;
+
+import io.quorate.engine.internal.node.CurrentTopology;
+import io.quorate.engine.internal.node.Topology;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.internal.fields.FeedFields;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One subscription on all nodes: to a prefix, or to the {@link FollowedKeys}. It rests while it has no copies and no followers.
+ *
+ * <p><b>Threads.</b> Under the lock of {@link Feeds}, but for what a {@link Copy} calls.
+ */
+public final class Feed {
+
+    /** Between two questions to a node. Notices within that time share an answer. */
+    private static final long PACE_NS = TimeUnit.MILLISECONDS.toNanos(8);
+
+    private static final long AFTER_FAILURE_NS = TimeUnit.MILLISECONDS.toNanos(125);
+    private static final long AFTER_REFUSAL_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long UNUSED_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** A witness is two holds old when its next answer is due. That leaves half of the staleness to the network. */
+    private static final int HOLDS_PER_STALENESS = 4;
+
+    private static final long[] NO_IDS = {};
+
+    final long maxStalenessNs;
+
+    private final Env env;
+    private final CurrentTopology topology;
+    private final Copies copies;
+    private final @Nullable FollowedKeys keys;
+    private final AtomicInteger copyCount = new AtomicInteger();
+    private final long salt;
+    private byte[] prefix;
+    private int prefixRevision;
+    private long id;
+
+    /** By the node indices of this topology; null while it rests. */
+    private @Nullable Topology placed;
+
+    private List<FeedSource> sources = List.of();
+    private long usedNs;
+    private boolean isRefused;
+    private boolean hasWarned;
+
+    Feed(
+            final Env env,
+            final CurrentTopology topology,
+            final Copies copies,
+            final byte[] prefix,
+            final @Nullable FollowedKeys keys,
+            final long maxStalenessNs) {
+        this.env = env;
+        this.topology = topology;
+        this.copies = copies;
+        this.prefix = prefix;
+        this.keys = keys;
+        this.maxStalenessNs = maxStalenessNs;
+        this.usedNs = env.nowNs();
+        this.salt = env.random();
+    }
+
+    // ---- copies
+
+    boolean isResting() {
+        return placed == null;
+    }
+
+    Copy newCopy(final byte[] key, final boolean isAtomic, final int ownWriteQuorum) {
+        final long keyId = FeedFields.keyId(key, 0, key.length, isAtomic);
+        final Moment now = Moment.now(env);
+        final Copy copy = new Copy(
+                this,
+                keyId,
+                maxStalenessNs,
+                now,
+                placed == null ? null : candidatesOf(placed.ring(), key, keyId, isAtomic, ownWriteQuorum));
+        copies.add(copy);
+        copyCount.incrementAndGet();
+        usedNs = now.ns();
+        return copy;
+    }
+
+    private Copy.@Nullable Candidates candidatesOf(
+            final RingSnapshot ring,
+            final byte[] key,
+            final long keyId,
+            final boolean isAtomic,
+            final int ownWriteQuorum) {
+        final int ringSlot = ring.slotOf(ring.hash(key, 0, key.length));
+        if (ring.formerReplicas(ringSlot) != 0 || FollowedKeys.commonPrefix(prefix, key).length < prefix.length) {
+            return null;
+        }
+        final @Nullable Span[] spans = new Span[ring.replicaCount()];
+        int lowestQuorum = Math.min(ownWriteQuorum, spans.length);
+        for (int replica = 0; replica < spans.length; replica++) {
+            final FeedSource source = sources.get(ring.replica(ringSlot, replica));
+            final boolean tellsOfKey = keys == null || keys.isListed(keyId, key, source.revision);
+            spans[replica] =
+                    tellsOfKey && source.span != null && source.span.ringEpoch == ring.epoch() ? source.span : null;
+            final int declared = source.node.declaredWriteQuorum();
+            lowestQuorum = declared == 0 ? lowestQuorum : Math.min(lowestQuorum, declared);
+        }
+        return new Copy.Candidates(
+                ring.epoch(), spans, spans.length - (isAtomic ? spans.length / 2 + 1 : lowestQuorum) + 1);
+    }
+
+    boolean isAt(final long ringEpoch) {
+        return Objects.requireNonNull(topology.get()).ring().epoch() == ringEpoch;
+    }
+
+    void release(final Copy copy) {
+        if (copies.remove(copy)) {
+            copyCount.decrementAndGet();
+        }
+    }
+
+    // ---- questions
+
+    /** Adds the questions that are due. Returns the time until it needs the next call. */
+    long collect(final List<FeedQuestion> due, final LongSupplier requestIds) {
+        final long nowNs = env.nowNs();
+        final Topology current = topology.get();
+        if (keys == null ? copyCount.get() == 0 && nowNs - usedNs >= UNUSED_NS : keys.isEmpty()) {
+            rest();
+            return Long.MAX_VALUE;
+        }
+        if (current == null) {
+            return AFTER_FAILURE_NS;
+        }
+        fitPrefix();
+        place(current, nowNs);
+        long waitNs = AFTER_REFUSAL_NS;
+        for (final FeedSource source : sources) {
+            if (!source.hasFeed() || (source.open != null && !holdsUpNewKeys(source.open))) {
+                continue;
+            }
+            if (source.nextAskNs - nowNs > 0) {
+                waitNs = Math.min(waitNs, source.nextAskNs - nowNs);
+            } else {
+                due.add(ask(source, requestIds.getAsLong(), current.ring().epoch()));
+            }
+        }
+        return waitNs;
+    }
+
+    void rest() {
+        sources.forEach(source -> source.open = null);
+        sources = List.of();
+        placed = null;
+    }
+
+    /** Another prefix is another subscription, and so a gap. It therefore grows longer only if it was refused. */
+    private void fitPrefix() {
+        if (keys == null || (prefixRevision == keys.revision() && !isRefused)) {
+            return;
+        }
+        final byte[] common = keys.commonPrefix();
+        final byte[] wanted = isRefused || isResting() ? common : FollowedKeys.commonPrefix(prefix, common);
+        if (!Arrays.equals(wanted, prefix)) {
+            rest();
+            prefix = wanted;
+        }
+        prefixRevision = keys.revision();
+        isRefused = false;
+    }
+
+    private void place(final Topology current, final long nowNs) {
+        if (placed == current) {
+            return;
+        }
+        // One that starts anew with the same prefix keeps its id, so that nodes need not wait for the old one to lapse.
+        id = salt ^ FeedFields.keyId(prefix, 0, prefix.length, false);
+        sources = IntStream.range(0, current.ring().nodeCount())
+                .mapToObj(current::node)
+                .map(node -> sources.stream()
+                        .filter(source -> source.node == node)
+                        .findFirst()
+                        .orElseGet(() -> new FeedSource(node, nowNs)))
+                .toList();
+        placed = current;
+    }
+
+    /** A question with a list is answered at once. */
+    private boolean holdsUpNewKeys(final FeedQuestion open) {
+        return keys != null
+                && open.terms().revision() != keys.revision()
+                && open.terms().keyIds().length == 0;
+    }
+
+    private FeedQuestion ask(final FeedSource source, final long requestId, final long ringEpoch) {
+        final int holdMs = (int) Math.min(
+                TimeUnit.NANOSECONDS.toMillis(maxStalenessNs) / HOLDS_PER_STALENESS, FeedFields.LONGEST_HOLD_MS / 2);
+        final FeedFields.Terms terms = keys == null
+                ? new FeedFields.Terms(holdMs, FeedFields.WHOLE_PREFIX, NO_IDS)
+                : new FeedFields.Terms(
+                        holdMs, keys.revision(), source.revision == keys.revision() ? NO_IDS : keys.ids());
+        final FeedQuestion question = new FeedQuestion(
+                requestId,
+                this,
+                source,
+                Moment.now(env),
+                ringEpoch,
+                source.node.roster(),
+                source.position,
+                id,
+                terms,
+                terms.after(prefix),
+                prefix.length);
+        source.open = question;
+        source.nextAskNs = question.askedAt().ns() + PACE_NS;
+        return question;
+    }
+
+    // ---- answers
+
+    /** Adds what has to run outside the lock. */
+    void onAnswer(final FeedQuestion question, final ReplicaReply reply, final List<Runnable> hints) {
+        final FeedSource source = question.source();
+        final ByteBuffer notices =
+                reply.bytes().slice(reply.valueOffset(), reply.valueLength()).order(ByteOrder.LITTLE_ENDIAN);
+        while (notices.hasRemaining()) {
+            final long keyId = notices.getLong();
+            copies.onNotice(keyId, notices.getLong());
+            if (keys != null) {
+                keys.followersOf(keyId).forEach(follower -> hints.add(follower::onNotice));
+            }
+        }
+        final Span span = source.span;
+        if (span == null
+                || FeedFields.isGap(reply)
+                || span.ringEpoch != question.ringEpoch()
+                || span.roster != question.roster()) {
+            source.span = new Span(question.ringEpoch(), question.roster(), question.askedAt());
+            source.revision = 0;
+        } else {
+            span.askedAt = question.askedAt();
+        }
+        if (keys != null && FeedFields.revisionOf(reply) > source.revision) {
+            keys.followersBetween(source.revision, FeedFields.revisionOf(reply))
+                    .forEach(follower -> hints.add(follower::onGap));
+        }
+        source.revision = FeedFields.revisionOf(reply);
+        source.position = reply.timestamp();
+    }
+
+    /** Its position stays, so a failure is no gap. Returns whether this is the first refusal. */
+    boolean onFailure(final FeedSource source, final boolean isRefusal) {
+        source.nextAskNs = env.nowNs() + (isRefusal ? AFTER_REFUSAL_NS : AFTER_FAILURE_NS);
+        isRefused |= isRefusal;
+        final boolean isFirst = isRefusal && !hasWarned;
+        hasWarned |= isRefusal;
+        return isFirst;
+    }
+}

@@ -1,0 +1,233 @@
+package io.quorate.engine.internal.local;
+
+import io.quorate.engine.internal.feed.Copy;
+import io.quorate.engine.internal.feed.Feeds;
+import io.quorate.engine.internal.feed.KeyFollower;
+import io.quorate.error.ClientClosedException;
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.OverloadedException;
+import io.quorate.error.QuorateException;
+import io.quorate.thread.internal.SpareThreads;
+import io.quorate.time.Env;
+import io.quorate.transport.internal.fields.FeedFields;
+import io.quorate.validation.KeyText;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's watches. Each runs one get at a time, and the next once its {@link Copy} is no longer fresh, or after a gap.
+ *
+ * <p><b>Threads.</b> Thread-safe. Gets begin on the timer thread, outside the lock.
+ */
+public final class KeyWatches {
+
+    /** The other keys of the subscription are for the waiters of leases. */
+    public static final int MAX_WATCHES = FeedFields.MAX_KEYS - 500;
+
+    /** So that a gap leaves the client's capacity to its callers. */
+    private static final int MAX_RUNNING = 128;
+
+    private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long PACE_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long AFTER_FAILURE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final Env env;
+    private final Feeds feeds;
+    private final CopyReads reads;
+
+    /** In the order of their last gets, so that all get their turn. */
+    private final Set<KeyWatch> watches = new LinkedHashSet<>();
+
+    /** A thread for each listener that blocks, and none while all are idle. */
+    private final SpareThreads listeners = new SpareThreads(MAX_WATCHES);
+
+    private volatile boolean hasWatches;
+    private int runningCount;
+    private long dueNs;
+    private long grownNs;
+    private boolean isClosed;
+
+    public KeyWatches(final Env env, final Feeds feeds, final CopyReads reads) {
+        this.env = env;
+        this.feeds = feeds;
+        this.reads = reads;
+        this.grownNs = env.nowNs();
+    }
+
+    public Executor listeners() {
+        return listeners;
+    }
+
+    /** The handler gets the end of every get, in order. Returns what ends the watch. */
+    public synchronized Runnable add(
+            final byte[] key, final boolean isAtomic, final long timeoutNs, final CopyReads.Handler handler) {
+        if (isClosed) {
+            throw new ClientClosedException("the client is closed", ErrorDetails.PERMANENT);
+        }
+        if (watches.size() >= MAX_WATCHES) {
+            throw new OverloadedException(
+                    "key \"" + KeyText.of(key) + "\" is not watched, since the client has its limit of " + MAX_WATCHES
+                            + " watches: close some, or read the keys through a near cache",
+                    ErrorDetails.PERMANENT);
+        }
+        final KeyWatch watch = new KeyWatch(key, isAtomic, timeoutNs, handler);
+        watch.follow();
+        watches.add(watch);
+        hasWatches = true;
+        wake();
+        return () -> remove(watch);
+    }
+
+    private synchronized void remove(final KeyWatch watch) {
+        watches.remove(watch);
+        hasWatches = !watches.isEmpty();
+        watch.unfollow();
+    }
+
+    public synchronized void close() {
+        isClosed = true;
+        List.copyOf(watches).forEach(this::remove);
+        listeners.endWatch();
+    }
+
+    private synchronized void wake() {
+        dueNs = env.nowNs();
+        env.wakeAt(dueNs);
+    }
+
+    public void tick() {
+        if (hasWatches) {
+            takeDue().forEach(Runnable::run);
+        }
+    }
+
+    private synchronized List<Runnable> takeDue() {
+        final long nowNs = env.nowNs();
+        final long nowMs = env.wallMs();
+        final List<KeyWatch> due = new ArrayList<>();
+        if (nowNs - dueNs >= 0) {
+            long waitNs = listeners.hasWaitingTasks() ? PACE_NS : CHECK_NS;
+            for (final KeyWatch watch : watches) {
+                if (runningCount + due.size() < MAX_RUNNING && watch.needsGet(nowNs, nowMs)) {
+                    if (watch.notBeforeNs - nowNs > 0) {
+                        waitNs = Math.min(waitNs, watch.notBeforeNs - nowNs);
+                    } else {
+                        due.add(watch);
+                    }
+                }
+            }
+            dueNs = nowNs + waitNs;
+        }
+        if (nowNs - grownNs >= PACE_NS) {
+            grownNs = nowNs;
+            listeners.growIfStalled();
+        }
+        env.wakeAt(dueNs);
+        return due.stream().map(KeyWatch::prepareGet).toList();
+    }
+
+    private final class KeyWatch implements KeyFollower, CopyReads.Handler {
+        private final byte[] key;
+        private final boolean isAtomic;
+        private final long timeoutNs;
+        private final CopyReads.Handler handler;
+        private @Nullable Copy copy;
+        private boolean isFollowing;
+        private boolean isRunning;
+        private long notBeforeNs = env.nowNs();
+
+        KeyWatch(final byte[] key, final boolean isAtomic, final long timeoutNs, final CopyReads.Handler handler) {
+            this.key = key;
+            this.isAtomic = isAtomic;
+            this.timeoutNs = timeoutNs;
+            this.handler = handler;
+        }
+
+        void follow() {
+            isFollowing = isFollowing || feeds.tryFollow(key, isAtomic, this);
+        }
+
+        void unfollow() {
+            isFollowing = false;
+            feeds.unfollow(key, isAtomic, this);
+            dropCopy();
+        }
+
+        private void dropCopy() {
+            if (copy != null) {
+                copy.drop();
+            }
+        }
+
+        boolean needsGet(final long nowNs, final long nowMs) {
+            return !isRunning && (copy == null || !copy.isFresh(nowNs, nowMs));
+        }
+
+        Runnable prepareGet() {
+            dropCopy();
+            final Copy next = feeds.newCopy(feeds.keyFeed(), key, isAtomic);
+            copy = next;
+            watches.remove(this);
+            watches.add(this);
+            isRunning = true;
+            runningCount++;
+            notBeforeNs = env.nowNs() + PACE_NS;
+            return () -> reads.read(next, key, isAtomic, timeoutNs, this);
+        }
+
+        @Override
+        public void onNotice() {
+            wake();
+        }
+
+        @Override
+        public void onGap() {
+            synchronized (KeyWatches.this) {
+                dropCopy();
+                wake();
+            }
+        }
+
+        @Override
+        public void onState(final KeyState state) {
+            end(() -> handler.onState(state), null);
+        }
+
+        @Override
+        public void onError(final Throwable error) {
+            end(() -> handler.onError(error), error);
+        }
+
+        private void end(final Runnable tell, final @Nullable Throwable error) {
+            try {
+                if (isWatched()) {
+                    tell.run();
+                }
+            } finally {
+                synchronized (KeyWatches.this) {
+                    isRunning = false;
+                    runningCount--;
+                    notBeforeNs = error == null ? notBeforeNs : env.nowNs() + AFTER_FAILURE_NS;
+                    if (error instanceof QuorateException failure && !failure.retryable()) {
+                        // A key that it may not read would get the subscription of all keys refused.
+                        unfollow();
+                    } else if (error == null && isWatched()) {
+                        follow();
+                    }
+                    wake();
+                }
+            }
+        }
+
+        private boolean isWatched() {
+            synchronized (KeyWatches.this) {
+                return watches.contains(this);
+            }
+        }
+    }
+}

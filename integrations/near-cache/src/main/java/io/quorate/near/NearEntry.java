@@ -1,0 +1,77 @@
+package io.quorate.near;
+
+import io.quorate.engine.internal.feed.Copy;
+import io.quorate.engine.internal.local.KeyState;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One key in a near cache: first its running get and who waits for that, then its result.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class NearEntry<R> {
+
+    /** The cache's node, this entry, its copy, its state, and their places in two tables. */
+    private static final int OVERHEAD_BYTES = 520;
+
+    final byte[] key;
+    final Copy copy;
+
+    /** Set only if results are shared. */
+    volatile @Nullable R shared;
+
+    private volatile @Nullable KeyState state;
+    private @Nullable Throwable error;
+
+    /** Null once the get has ended. */
+    private @Nullable ArrayDeque<Runnable> waiters = new ArrayDeque<>(1);
+
+    NearEntry(final byte[] key, final Copy copy) {
+        this.key = key;
+        this.copy = copy;
+    }
+
+    /** Null while its get runs, and after a failure. */
+    @Nullable
+    KeyState state() {
+        return state;
+    }
+
+    synchronized @Nullable Throwable error() {
+        return error;
+    }
+
+    /** The key is held as bytes, and as a string of up to two bytes per character. */
+    int weight(final int valueCopies) {
+        final KeyState known = state;
+        final long valueBytes = known == null || known.value() == null ? 0 : known.value().length;
+        return (int) Math.min(Integer.MAX_VALUE, OVERHEAD_BYTES + 3L * key.length + valueCopies * valueBytes);
+    }
+
+    /** Blocked callers come first, so that no continuation can hold them up. */
+    void onEnd(final boolean isBlocked, final Runnable waiter) {
+        synchronized (this) {
+            if (waiters != null) {
+                if (isBlocked) {
+                    waiters.addFirst(waiter);
+                } else {
+                    waiters.addLast(waiter);
+                }
+                return;
+            }
+        }
+        waiter.run();
+    }
+
+    /** Takes one of the two. Returns the waiters. */
+    synchronized Collection<Runnable> end(final @Nullable KeyState found, final @Nullable Throwable cause) {
+        final Collection<Runnable> all = waiters == null ? List.of() : waiters;
+        state = found;
+        error = cause;
+        waiters = null;
+        return all;
+    }
+}

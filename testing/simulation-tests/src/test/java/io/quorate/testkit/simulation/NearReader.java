@@ -1,0 +1,98 @@
+package io.quorate.testkit.simulation;
+
+import io.quorate.engine.internal.feed.Copy;
+import io.quorate.engine.internal.feed.Feed;
+import io.quorate.engine.internal.feed.Feeds;
+import io.quorate.engine.internal.local.CopyReads;
+import io.quorate.engine.internal.local.KeyState;
+import io.quorate.engine.internal.local.KeyWatches;
+import io.quorate.metrics.OperationKind;
+import io.quorate.time.Env;
+import io.quorate.version.Version;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** A near cache of one key in a simulated client, without its table. */
+final class NearReader {
+    final ClientProcess client;
+    final byte[] key;
+    final boolean isAtomic;
+    int loads;
+
+    private final Feed feed;
+    private final Env env;
+    private Copy copy;
+    private CompletableFuture<KeyState> result;
+
+    NearReader(final ClientProcess client, final Feed feed, final byte[] key, final boolean isAtomic) {
+        this.client = client;
+        this.feed = feed;
+        this.key = key;
+        this.isAtomic = isAtomic;
+        this.env = client.calls(1).env();
+    }
+
+    static Feed subscribe(final ClientProcess client, final long maxStalenessNs) {
+        return client.engine().part(Feeds.class).subscribe(Crowd.KEY, maxStalenessNs);
+    }
+
+    boolean isFresh() {
+        return copy != null && copy.isFresh(env.nowNs(), env.wallMs());
+    }
+
+    CompletableFuture<KeyState> get() {
+        if (!isFresh()) {
+            drop();
+            loads++;
+            result = new CompletableFuture<>();
+            copy = client.engine().part(Feeds.class).newCopy(feed, key, isAtomic);
+            client.engine()
+                    .part(CopyReads.class)
+                    .read(
+                            copy,
+                            key,
+                            isAtomic,
+                            Crowd.TIMEOUT_NS,
+                            handler(result::complete, result::completeExceptionally));
+        }
+        return result;
+    }
+
+    void drop() {
+        if (copy != null) {
+            copy.drop();
+        }
+    }
+
+    static void watch(
+            final ClientProcess client, final byte[] key, final boolean isAtomic, final Consumer<KeyState> onState) {
+        client.engine().part(KeyWatches.class).add(key, isAtomic, Crowd.TIMEOUT_NS, handler(onState, error -> {}));
+    }
+
+    private static CopyReads.Handler handler(final Consumer<KeyState> onState, final Consumer<Throwable> onError) {
+        return new CopyReads.Handler() {
+            @Override
+            public void onState(final KeyState state) {
+                onState.accept(state);
+            }
+
+            @Override
+            public void onError(final Throwable error) {
+                onError.accept(error);
+            }
+        };
+    }
+
+    /** The result is the write's version. */
+    static CompletableFuture<Version> write(final ClientProcess client, final OperationKind kind, final byte[] key) {
+        return client.calls(1)
+                .begin(
+                        kind,
+                        key,
+                        kind == OperationKind.PUT ? key : new byte[0],
+                        false,
+                        Crowd.TIMEOUT_NS,
+                        null,
+                        view -> new Version(view.timestamp(), view.writerId()));
+    }
+}
