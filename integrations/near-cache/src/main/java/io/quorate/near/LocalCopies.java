@@ -20,7 +20,6 @@ import io.quorate.time.Env;
 import io.quorate.validation.KeyText;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
@@ -103,8 +102,10 @@ final class LocalCopies<R> {
     }
 
     private R awaitMiss(final Object key) {
-        prepareToBlock();
-        final NearEntry<R> entry = load(key);
+        checkMayBlock();
+        final WaitingCaller caller = new WaitingCaller();
+        final NearEntry<R> entry =
+                calls.gate().retry(caller, 0, options.timeoutNs(), leftNs -> load(key, caller, leftNs));
         final ManagedFuture<NearEntry<R>> ended = newFuture();
         entry.onEnd(true, () -> settle(ended, () -> checked(entry)));
         return resultOf(await(ended, 1));
@@ -124,7 +125,7 @@ final class LocalCopies<R> {
     /** One that may be served, now or when its get has ended. */
     NearEntry<R> entryOf(final Object key) {
         final NearEntry<R> hit = hitOf(key);
-        return hit == null ? load(key) : hit;
+        return hit == null ? load(key, null, options.timeoutNs()) : hit;
     }
 
     private @Nullable NearEntry<R> hitOf(final Object key) {
@@ -140,7 +141,7 @@ final class LocalCopies<R> {
         return entry.copy.isFresh(env.nowNs(), env.wallMs()) && engine.isRunning();
     }
 
-    private NearEntry<R> load(final Object key) {
+    private NearEntry<R> load(final Object key, final @Nullable WaitingCaller caller, final long timeoutNs) {
         final byte[] bytes = bytesOf(key);
         checkQuorums();
         misses.increment();
@@ -157,7 +158,7 @@ final class LocalCopies<R> {
         });
         if (isNew[0]) {
             loads.increment();
-            reads.read(entry.copy, bytes, options.isAtomic(), options.timeoutNs(), new Load(key, entry));
+            reads.read(entry.copy, bytes, options.isAtomic(), timeoutNs, new Load(key, entry, caller));
         }
         return entry;
     }
@@ -186,10 +187,17 @@ final class LocalCopies<R> {
     private final class Load implements CopyReads.Handler {
         private final Object key;
         private final NearEntry<R> entry;
+        private final @Nullable WaitingCaller caller;
 
-        Load(final Object key, final NearEntry<R> entry) {
+        Load(final Object key, final NearEntry<R> entry, final @Nullable WaitingCaller caller) {
             this.key = key;
             this.entry = entry;
+            this.caller = caller;
+        }
+
+        @Override
+        public @Nullable WaitingCaller caller() {
+            return caller;
         }
 
         @Override
@@ -202,7 +210,7 @@ final class LocalCopies<R> {
             end(entry.end(null, error));
         }
 
-        private void end(final Collection<Runnable> waiters) {
+        private void end(final NearEntry.Waiters waiters) {
             try {
                 if (entry.state() == null || isClosed) {
                     remove(key, entry);
@@ -211,7 +219,10 @@ final class LocalCopies<R> {
                     entries.asMap().replace(key, entry, entry);
                 }
             } finally {
-                waiters.forEach(Runnable::run);
+                waiters.ofBlocked().forEach(Runnable::run);
+                if (!waiters.ofFutures().isEmpty()) {
+                    engine.complete(waiters.ofFutures());
+                }
             }
         }
     }
@@ -260,12 +271,8 @@ final class LocalCopies<R> {
         }
     }
 
-    /** A shared get cannot wait for the client's start or capacity, so its blocking caller does that first. */
-    void prepareToBlock() {
+    void checkMayBlock() {
         blocking.check(OPERATION);
-        if (!calls.gate().isOpen() || !calls.gate().hasCapacity(1, 0)) {
-            calls.gate().retry(new WaitingCaller(), 0, options.timeoutNs(), leftNs -> leftNs);
-        }
     }
 
     /** Waits for so many gets, one after the other. */

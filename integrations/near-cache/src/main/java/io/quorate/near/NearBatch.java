@@ -2,6 +2,8 @@ package io.quorate.near;
 
 import io.quorate.KeyResult;
 import io.quorate.call.internal.ManagedFuture;
+import io.quorate.error.NoNodesException;
+import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,15 +35,34 @@ final class NearBatch<R> {
 
     /** Decodes on the caller's thread. */
     Map<String, KeyResult<R>> await() {
-        copies.prepareToBlock();
+        copies.checkMayBlock();
         final ManagedFuture<NearBatch<R>> ended = copies.newFuture();
         proceed(ended, true, () -> this);
-        return copies.await(ended, keys.size() / copies.batchConcurrency() + 1).collect();
+        final Map<String, KeyResult<R>> all =
+                copies.await(ended, keys.size() / copies.batchConcurrency() + 1).collect();
+        repeatRefused(all);
+        return Collections.unmodifiableMap(all);
+    }
+
+    /** Only the caller's own thread can wait for the client's start or capacity. It gives up at the first failure. */
+    private void repeatRefused(final Map<String, KeyResult<R>> all) {
+        for (final Map.Entry<String, KeyResult<R>> key : all.entrySet()) {
+            if (isRefusal(key.getValue())) {
+                key.setValue(resultOf(() -> copies.get(key.getKey())));
+                if (!key.getValue().isOk()) {
+                    return;
+                }
+            }
+        }
+    }
+
+    private static boolean isRefusal(final KeyResult<?> result) {
+        return result.error() instanceof OverloadedException || result.error() instanceof NoNodesException;
     }
 
     CompletableFuture<Map<String, KeyResult<R>>> start() {
         final ManagedFuture<Map<String, KeyResult<R>>> future = copies.newFuture();
-        proceed(future, false, this::collect);
+        proceed(future, false, () -> Collections.unmodifiableMap(collect()));
         return future;
     }
 
@@ -83,12 +104,16 @@ final class NearBatch<R> {
     private Map<String, KeyResult<R>> collect() {
         final Map<String, KeyResult<R>> all = new LinkedHashMap<>();
         for (int i = 0; i < keys.size(); i++) {
-            try {
-                all.put(keys.get(i), new KeyResult<>(results.get(i).get(), null));
-            } catch (final QuorateException error) {
-                all.put(keys.get(i), new KeyResult<>(null, error));
-            }
+            all.put(keys.get(i), resultOf(results.get(i)));
         }
-        return Collections.unmodifiableMap(all);
+        return all;
+    }
+
+    private KeyResult<R> resultOf(final Supplier<R> result) {
+        try {
+            return new KeyResult<>(result.get(), null);
+        } catch (final QuorateException error) {
+            return new KeyResult<>(null, error);
+        }
     }
 }

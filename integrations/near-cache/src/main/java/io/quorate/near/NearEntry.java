@@ -2,8 +2,7 @@ package io.quorate.near;
 
 import io.quorate.engine.internal.feed.Copy;
 import io.quorate.engine.internal.local.KeyState;
-import java.util.ArrayDeque;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +26,10 @@ final class NearEntry<R> {
     private @Nullable Throwable error;
 
     /** Null once the get has ended. */
-    private @Nullable ArrayDeque<Runnable> waiters = new ArrayDeque<>(1);
+    private @Nullable Waiters waiters = new Waiters(new ArrayList<>(), new ArrayList<>());
+
+    /** Only the tasks of futures may run user code. */
+    record Waiters(List<Runnable> ofBlocked, List<Runnable> ofFutures) {}
 
     NearEntry(final byte[] key, final Copy copy) {
         this.key = key;
@@ -51,24 +53,19 @@ final class NearEntry<R> {
         return (int) Math.min(Integer.MAX_VALUE, OVERHEAD_BYTES + 3L * key.length + valueCopies * valueBytes);
     }
 
-    /** Blocked callers come first, so that no continuation can hold them up. */
-    void onEnd(final boolean isBlocked, final Runnable waiter) {
+    void onEnd(final boolean isBlocked, final Runnable task) {
         synchronized (this) {
             if (waiters != null) {
-                if (isBlocked) {
-                    waiters.addFirst(waiter);
-                } else {
-                    waiters.addLast(waiter);
-                }
+                (isBlocked ? waiters.ofBlocked() : waiters.ofFutures()).add(task);
                 return;
             }
         }
-        waiter.run();
+        task.run();
     }
 
     /** Takes one of the two. Returns the waiters. */
-    synchronized Collection<Runnable> end(final @Nullable KeyState found, final @Nullable Throwable cause) {
-        final Collection<Runnable> all = waiters == null ? List.of() : waiters;
+    synchronized Waiters end(final @Nullable KeyState found, final @Nullable Throwable cause) {
+        final Waiters all = waiters == null ? new Waiters(List.of(), List.of()) : waiters;
         state = found;
         error = cause;
         waiters = null;

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,10 @@ final class ChangeFeeds {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFeeds.class);
     private static final int MAX_BORROWED_NOTICES = 1 << 19;
+    /** Questions that wait for atomic writes. A stalled disk must not let them pile up. */
+    private static final int MAX_PARKED = 2_048;
+
+    private static final int IDLE_SHARE = 8;
     private static final long LAPSE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final HeldRequests held;
@@ -39,6 +44,7 @@ final class ChangeFeeds {
     private final LongSupplier random;
     private final Map<Long, FeedSubscription> subscriptions = new TreeMap<>();
     private final List<FeedSubscription> withNews = new ArrayList<>();
+    private final AtomicInteger parkedCount = new AtomicInteger();
     private int borrowed;
     private boolean hasUnknownChange;
 
@@ -118,16 +124,17 @@ final class ChangeFeeds {
         final Question question =
                 new Question(request.writerId(), new byte[request.keyLength()], request.timestamp(), terms, reply);
         request.bytes().get(request.keyOffset(), question.prefix());
-        if (!held.tryEnter()) {
-            reply.fail(
-                    ReplicaListener.OVERLOADED,
-                    ReplicaListener.CODE_OVERLOADED,
-                    "the node holds " + HeldRequests.CAPACITY + " requests");
+        if (parkedCount.get() >= MAX_PARKED || !held.tryEnter()) {
+            reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, "the node holds too many requests");
             return;
         }
         // A read can acknowledge an atomic write, as soon as that is visible. So one that is under way must be noted
         // first.
-        atomicWrites.afterWrites(() -> decide(answers -> take(question, answers)));
+        atomicWrites.afterWrites(() -> {
+            parkedCount.decrementAndGet();
+            decide(answers -> take(question, answers));
+        });
+        parkedCount.incrementAndGet();
     }
 
     /** Runs a step under the lock, and then sends the answers that it has collected. */
@@ -153,10 +160,13 @@ final class ChangeFeeds {
     }
 
     private void take(final Question question, final List<Runnable> answers) {
+        // This answer stands until another is sure, so that no fault leaves the question open.
+        answers.add(() -> question.reply()
+                .fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, "the node lacks memory"));
         final FeedSubscription known = subscriptions.get(question.id());
         final Runnable refusal = refusalOf(question, known);
         if (refusal != null) {
-            answers.add(refusal);
+            answers.set(0, refusal);
             return;
         }
         final FeedSubscription subscription = known == null ? subscribe(question) : known;
@@ -168,14 +178,12 @@ final class ChangeFeeds {
             subscription.revision = terms.revision();
         }
         change(subscription, () -> subscription.ask(question.position()));
+        answers.remove(0);
         subscription.question = question.reply();
         subscription.askedNs = held.nowNs();
         subscription.holdNs = TimeUnit.MILLISECONDS.toNanos(terms.holdMs());
         if (isAboutKeys || subscription.hasNews()) {
             answer(subscription, answers);
-        }
-        if (known == null) {
-            onTimer(subscription, answers);
         }
     }
 
@@ -212,6 +220,9 @@ final class ChangeFeeds {
     private FeedSubscription subscribe(final Question question) {
         final FeedSubscription made =
                 new FeedSubscription(question.id(), question.prefix(), wantsWholePrefix(question), random.getAsLong());
+        made.askedNs = held.nowNs();
+        made.holdNs = TimeUnit.MILLISECONDS.toNanos(question.terms().holdMs());
+        setTimer(made, made.holdNs);
         final SubscriptionIndex current = Objects.requireNonNullElseGet(index, SubscriptionIndex::new);
         if (made.hasWholePrefix) {
             current.addPrefix(made);
@@ -249,12 +260,19 @@ final class ChangeFeeds {
             unsubscribe(subscription, answers);
             return;
         }
-        held.at(
-                held.nowNs() + subscription.holdNs - sinceNs % subscription.holdNs,
-                () -> decide(later -> onTimer(subscription, later)));
+        // It looks less and less often at one that has stopped asking.
+        setTimer(
+                subscription,
+                sinceNs < subscription.holdNs
+                        ? subscription.holdNs - sinceNs
+                        : Math.max(subscription.holdNs, sinceNs / IDLE_SHARE));
         if (sinceNs >= subscription.holdNs) {
             answer(subscription, answers);
         }
+    }
+
+    private void setTimer(final FeedSubscription subscription, final long delayNs) {
+        held.at(held.nowNs() + delayNs, () -> decide(answers -> onTimer(subscription, answers)));
     }
 
     private void unsubscribe(final FeedSubscription subscription, final List<Runnable> answers) {

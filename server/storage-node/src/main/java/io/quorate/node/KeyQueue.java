@@ -284,12 +284,18 @@ final class KeyQueue {
             }
             isActing = true;
         }
-        for (Runnable action = nextAction(); action != null; action = nextAction()) {
+        boolean hasMore = true;
+        while (hasMore) {
+            hasMore = false;
             try {
-                action.run();
+                final Runnable action = nextAction();
+                if (action != null) {
+                    hasMore = true;
+                    action.run();
+                }
             } catch (final RuntimeException | Error fault) {
                 // The caller's own request may be answered already, so it must not see this.
-                LOG.error("the queue of an atomic key continues after a fault", fault);
+                LOG.error("a step of an atomic key's queue has failed", fault);
             }
         }
     }
@@ -316,7 +322,8 @@ final class KeyQueue {
             return beginTurn(waiting.remove(0))::start;
         }
         final long dueNs = !waiting.isEmpty() && progress == Progress.OPEN ? turnEndsNs : held.nowNs() + IDLE_NS;
-        if (!hasEnded && (!hasTick || dueNs - tickNs < 0)) {
+        // A tick that is long overdue was lost to a fault.
+        if (!hasEnded && (!hasTick || dueNs - tickNs < 0 || held.nowNs() - tickNs > IDLE_NS)) {
             hasTick = true;
             tickNs = dueNs;
             return () -> held.at(dueNs, () -> onTick(dueNs));

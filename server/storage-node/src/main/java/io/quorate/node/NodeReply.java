@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.internal.memory.Lookup;
+import io.quorate.node.internal.store.InFlight;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.ReplyFields;
@@ -55,6 +56,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
     private byte[] changedKey = NO_KEY;
 
     private int changedKeyLength;
+    private InFlight.@Nullable Group writing;
 
     /** Creates an empty reply. */
     public NodeReply() {}
@@ -254,6 +256,18 @@ public final class NodeReply extends ReplyFields implements Refusals {
         }
     }
 
+    void leaveAtEnd(final InFlight.Group group) {
+        writing = group;
+    }
+
+    void leaveGroup() {
+        final InFlight.Group group = writing;
+        if (group != null) {
+            writing = null;
+            group.leave();
+        }
+    }
+
     void allow(final Reserve allowed) {
         if (reserve != allowed) {
             reserve = allowed;
@@ -345,6 +359,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
         if (isChange && feeds != null && feeds.hasSubscribers()) {
             noteChange(feeds, fate);
         }
+        leaveGroup();
         final AnswerListener answerListener = listener;
         if (answerListener != null && node != null) {
             listener = null;

@@ -185,7 +185,11 @@ public final class StorageNode implements AutoCloseable {
                     if (state == null || state.length == 0) {
                         refuse.run();
                     } else {
-                        queues.serve(copy, exchange, reply);
+                        try {
+                            queues.serve(copy, exchange, reply);
+                        } catch (final RuntimeException | Error e) {
+                            reply.fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, e.toString());
+                        }
                     }
                 },
                 refuse);
@@ -607,7 +611,15 @@ public final class StorageNode implements AutoCloseable {
         reply.allow(reserve);
         try {
             reply.noteEndIn(feeds, request);
+            if (feeds.hasSubscribers()
+                    && AtomicNames.isReserved(request.bytes(), request.keyOffset(), request.keyLength())) {
+                // A pulled state can complete a write too, so questions for changes wait for it.
+                reply.leaveAtEnd(store.ballots().beginWrite());
+            }
             engine.store(request, reply);
+        } catch (final Error e) {
+            reply.leaveGroup();
+            throw e;
         } catch (final RuntimeException e) {
             reply.fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, e.toString());
         }

@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.transport.internal.fields.FeedFields;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,19 +37,25 @@ final class SubscriptionIndex {
         countLength(subscription, 1);
     }
 
-    /** Adds before it removes, so that {@link #mayHave} never misses a key that stays. */
+    /** The ids are ascending. */
     void setKeys(final FeedSubscription subscription, final long[] ids) {
-        for (final long id : ids) {
+        for (final long id : without(ids, subscription.indexedIds)) {
             byId.computeIfAbsent(id, first -> new ArrayList<>(1)).add(subscription);
             filter.incrementAndGet(slotOf(id));
         }
-        for (final long id : subscription.indexedIds) {
+        for (final long id : without(subscription.indexedIds, ids)) {
             byId.computeIfPresent(
                     id, (same, listed) -> listed.remove(subscription) && listed.isEmpty() ? null : listed);
             filter.decrementAndGet(slotOf(id));
         }
         size += ids.length - subscription.indexedIds.length;
         subscription.indexedIds = ids;
+    }
+
+    private static long[] without(final long[] ids, final long[] others) {
+        return Arrays.stream(ids)
+                .filter(id -> Arrays.binarySearch(others, id) < 0)
+                .toArray();
     }
 
     void remove(final FeedSubscription subscription) {

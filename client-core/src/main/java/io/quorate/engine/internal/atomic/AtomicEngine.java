@@ -21,6 +21,7 @@ import io.quorate.thread.internal.Ownership;
 import io.quorate.thread.internal.SparePools;
 import io.quorate.time.Env;
 import io.quorate.validation.KeyValuePolicy;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -107,6 +108,12 @@ public final class AtomicEngine {
         if (refusal != null) {
             throw refusal;
         }
+    }
+
+    /** Runs tasks that complete users' futures. If one blocks, the watchdog runs the others. */
+    public void complete(final List<Runnable> tasks) {
+        drivers.mailbox.post(
+                () -> tasks.forEach(task -> drivers.mailbox.tell(null, Mailbox.TaskKind.CONTINUATION, task)));
     }
 
     /**

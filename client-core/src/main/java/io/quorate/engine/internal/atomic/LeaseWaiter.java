@@ -399,12 +399,12 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
         pace = Objects.requireNonNullElseGet(pace, LeasePace::new);
         final long pauseNs =
                 pace.pauseNs(ahead().size(), nowNs - position().holderSinceNs(), nowNs, calls.roundTripNs());
-        if (isNext() && (pauseNs == 0 || (hint != null && hint.take()))) {
-            // While the lease is held, a claim is a mere read. Once it is free, it saves one.
-            pauseFor(0, this::claim);
+        if (hint != null && hint.take()) {
+            pauseFor(0, this::poll);
             return;
         }
-        if (isNext() && hint == null) {
+        // A subscription takes a round trip itself.
+        if (hint == null && isNext() && pauseNs > calls.roundTripNs()) {
             hint = new ReleaseHint(calls, key, () -> guarded(this::onHint));
             hint.start();
         }
@@ -416,8 +416,8 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
     }
 
     private void onHint() {
-        if (stage instanceof WaiterStage.Paused && isNext() && hint != null && hint.take()) {
-            claim();
+        if (stage instanceof WaiterStage.Paused && hint != null && hint.take()) {
+            poll();
         }
     }
 

@@ -114,8 +114,11 @@ public final class Feed {
             final int declared = source.node.declaredWriteQuorum();
             lowestQuorum = declared == 0 ? lowestQuorum : Math.min(lowestQuorum, declared);
         }
+        // At least a majority, to meet the members that fence a lost store. Otherwise that store could go on as a
+        // witness.
+        final int majority = spans.length / 2 + 1;
         return new Copy.Candidates(
-                ring.epoch(), spans, spans.length - (isAtomic ? spans.length / 2 + 1 : lowestQuorum) + 1);
+                ring.epoch(), spans, isAtomic ? majority : Math.max(majority, spans.length - lowestQuorum + 1));
     }
 
     boolean isAt(final long ringEpoch) {
@@ -169,7 +172,7 @@ public final class Feed {
             return;
         }
         final byte[] common = keys.commonPrefix();
-        final byte[] wanted = isRefused || isResting() ? common : FollowedKeys.commonPrefix(prefix, common);
+        final byte[] wanted = isRefused || prefixRevision == 0 ? common : FollowedKeys.commonPrefix(prefix, common);
         if (!Arrays.equals(wanted, prefix)) {
             rest();
             prefix = wanted;
@@ -236,7 +239,7 @@ public final class Feed {
             final long keyId = notices.getLong();
             copies.onNotice(keyId, notices.getLong());
             if (keys != null) {
-                keys.followersOf(keyId).forEach(follower -> hints.add(follower::onNotice));
+                keys.onNotice(keyId).forEach(follower -> hints.add(follower::onNotice));
             }
         }
         final Span span = source.span;

@@ -49,7 +49,6 @@ final class FollowedKeys {
             return false;
         }
         byId.remove(keyId);
-        revision++;
         return true;
     }
 
@@ -59,8 +58,10 @@ final class FollowedKeys {
         return known != null && known.revision() <= nodesRevision && Arrays.equals(known.key(), key);
     }
 
-    List<KeyFollower> followersOf(final long keyId) {
+    /** Returns its followers. Nodes get a list without a removed key only once that key costs something. */
+    List<KeyFollower> onNotice(final long keyId) {
         final Followed known = byId.get(keyId);
+        revision += known == null ? 1 : 0;
         return known == null ? List.of() : known.followers();
     }
 

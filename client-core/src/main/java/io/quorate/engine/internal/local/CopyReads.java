@@ -6,6 +6,7 @@ import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.feed.Copy;
 import io.quorate.engine.internal.operation.DecisionView;
 import io.quorate.engine.internal.operation.OperationStart;
+import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
@@ -13,9 +14,11 @@ import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
 import io.quorate.transport.AtomicStates;
 import io.quorate.version.Version;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the quorum get of a {@link Copy}.
@@ -32,6 +35,11 @@ public final class CopyReads {
         void onState(KeyState state);
 
         void onError(Throwable error);
+
+        /** Null unless a blocked caller has waited for the capacity of this get. The handler must then run no user code. */
+        default @Nullable WaitingCaller caller() {
+            return null;
+        }
     }
 
     private final Env env;
@@ -59,7 +67,7 @@ public final class CopyReads {
                         key.length,
                         timeoutNs,
                         (view, unused) -> read.end(() -> read.stateOf(view)),
-                        read);
+                        Objects.requireNonNullElse(handler.caller(), read));
             }
         } catch (final RuntimeException | Error fault) {
             read.fail(fault);
@@ -83,6 +91,11 @@ public final class CopyReads {
         @Override
         public void onError(final QuorateException error) {
             fail(error);
+        }
+
+        @Override
+        public @Nullable WaitingCaller caller() {
+            return handler.caller();
         }
 
         void end(final Supplier<KeyState> result) {

@@ -26,6 +26,7 @@ public final class FeedFields {
 
     public static final int LONGEST_HOLD_MS = 1_000;
 
+    private static final int SHORTEST_HOLD_MS = 10;
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
     private static final long ODD_CONSTANT = 0x9E3779B97F4A7C15L;
 
@@ -34,7 +35,7 @@ public final class FeedFields {
      *
      * @param holdMs how long the node may hold it
      * @param revision counts the changes of the subscription's list of keys
-     * @param keyIds that list; empty if the node should have it already
+     * @param keyIds that list, ascending; empty if the node should have it already
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Terms(int holdMs, int revision, long[] keyIds) {
@@ -50,7 +51,14 @@ public final class FeedFields {
                     .order(ByteOrder.LITTLE_ENDIAN);
             final Terms terms = new Terms(in.getInt(), in.getInt(), new long[idBytes / Long.BYTES]);
             in.asLongBuffer().get(terms.keyIds);
-            return terms.holdMs >= 1 && terms.holdMs <= LONGEST_HOLD_MS && terms.revision >= (idBytes == 0 ? 0 : 1)
+            for (int i = 1; i < terms.keyIds.length; i++) {
+                if (terms.keyIds[i] <= terms.keyIds[i - 1]) {
+                    return null;
+                }
+            }
+            return terms.holdMs >= SHORTEST_HOLD_MS
+                            && terms.holdMs <= LONGEST_HOLD_MS
+                            && terms.revision >= (idBytes == 0 ? 0 : 1)
                     ? terms
                     : null;
         }

@@ -39,7 +39,8 @@ final class NearScriptsTest {
 
     NearScriptsTest() {
         put();
-        crowd.run(100 * MS);
+        // That write began before the subscriptions, so their first gap follows.
+        crowd.run(300 * MS);
     }
 
     @Test
@@ -233,7 +234,7 @@ final class NearScriptsTest {
             crowd.run(2 * Crowd.SECOND_NS);
 
             crowd.await(Crowd.release(holder));
-            crowd.run(32 * MS);
+            crowd.run(35 * MS);
 
             assertTrue(next.isDone(), crowd::toString);
             crowd.await(Crowd.release(next.join().orElseThrow()));

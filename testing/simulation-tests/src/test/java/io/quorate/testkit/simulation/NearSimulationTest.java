@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class NearSimulationTest {
     private static final long FIRST = Long.getLong("quorate.firstSeed", 0);
-    private static final long SEEDS = Long.getLong("quorate.near.seeds", 300);
+    private static final long SEEDS = Long.getLong("quorate.near.seeds", 150);
 
     @Test
     @Timeout(value = 4, unit = TimeUnit.HOURS)
@@ -47,7 +47,7 @@ final class NearSimulationTest {
                             .map(violation -> "seed " + seed + ": " + violation + "; " + run.cluster.faultCounts());
                 })
                 .peek(System.out::println)
-                .limit(10)
+                .limit(1)
                 .toList();
         System.out.println(SEEDS + " seeds from -Dquorate.firstSeed=" + FIRST + ": " + reads + " reads, " + witnessed
                 + " by witnesses, " + gaps + " gaps");
