@@ -45,11 +45,13 @@ final class AtomicBugTest {
             throws ReflectiveOperationException {
         final Class<?> simulation = planted.loadClass(AtomicSimulation.class.getName());
         final Method optionsOf = simulation.getMethod("optionsOf", long.class);
-        final Method run = simulation.getMethod("run", optionsOf.getReturnType());
+        final Method run =
+                simulation.getDeclaredMethod(firstSeed == 0 ? "run" : "runWithoutQueues", optionsOf.getReturnType());
+        run.setAccessible(true);
         final Method withEventLoops = optionsOf.getReturnType().getMethod("withEventLoops", int.class);
         for (long seed = firstSeed; seed < firstSeed + (HUNT > 0 ? HUNT : MAX_SEEDS); seed++) {
             final Object drawn = optionsOf.invoke(null, seed);
-            // A rare bug names a seed that finds it without event loops.
+            // A rare bug names a seed that finds it without event loops and queues.
             final Object report = run.invoke(null, firstSeed == 0 ? drawn : withEventLoops.invoke(drawn, 0));
             final List<?> violations =
                     (List<?>) report.getClass().getMethod("violations").invoke(report);

@@ -38,6 +38,8 @@ final class NearScriptsTest {
     private final NearReader atomic = new NearReader(client, feed, Crowd.KEY, true);
 
     NearScriptsTest() {
+        // Repair would bring every write to every witness.
+        crowd.cluster.peerNetwork().routes().forEach(route -> route.cut(true, true, 1));
         put();
         // That write began before the subscriptions, so their first gap follows.
         crowd.run(300 * MS);

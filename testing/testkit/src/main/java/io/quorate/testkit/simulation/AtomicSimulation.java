@@ -147,6 +147,13 @@ public final class AtomicSimulation {
         return reportOf(new AtomicSimulation(options, false));
     }
 
+    /** With clients that pause at random, as on Redis replicas. They lose far more rounds. */
+    static Report runWithoutQueues(final SimulationOptions options) {
+        final AtomicSimulation simulation = new AtomicSimulation(options, false);
+        simulation.cluster.network().routes().forEach(SimulatedNetwork.Route::carryNoHeldRequests);
+        return reportOf(simulation);
+    }
+
     /** Runs a seed whose nodes purge dead keys within a second or two, while clients are paused and folders rolled back. Three seeds in four end with one of the {@link Accidents}. */
     static PurgeReport runWithHorizon(final long seed) {
         final AtomicSimulation simulation = withHorizon(seed);
