@@ -57,7 +57,9 @@ final class AccidentBugTest {
     void simulate(final Long firstSeed) {
         for (long seed = firstSeed; seed < firstSeed + MAX_SEEDS; seed++) {
             assertEquals(
-                    List.of(), AtomicSimulation.runWithHorizon(seed).report().violations(), "seed " + seed);
+                    List.of(),
+                    AtomicSimulation.runWithHorizonWithoutQueues(seed).report().violations(),
+                    "seed " + seed);
         }
     }
 }

@@ -149,14 +149,24 @@ public final class AtomicSimulation {
 
     /** With clients that pause at random, as on Redis replicas. They lose far more rounds. */
     static Report runWithoutQueues(final SimulationOptions options) {
-        final AtomicSimulation simulation = new AtomicSimulation(options, false);
-        simulation.cluster.network().routes().forEach(SimulatedNetwork.Route::carryNoHeldRequests);
-        return reportOf(simulation);
+        return reportOf(new AtomicSimulation(options, false).withoutQueues());
+    }
+
+    private AtomicSimulation withoutQueues() {
+        cluster.network().routes().forEach(SimulatedNetwork.Route::carryNoHeldRequests);
+        return this;
     }
 
     /** Runs a seed whose nodes purge dead keys within a second or two, while clients are paused and folders rolled back. Three seeds in four end with one of the {@link Accidents}. */
     static PurgeReport runWithHorizon(final long seed) {
-        final AtomicSimulation simulation = withHorizon(seed);
+        return runWithAccident(withHorizon(seed), seed);
+    }
+
+    static PurgeReport runWithHorizonWithoutQueues(final long seed) {
+        return runWithAccident(withHorizon(seed).withoutQueues(), seed);
+    }
+
+    private static PurgeReport runWithAccident(final AtomicSimulation simulation, final long seed) {
         final int drawn = Math.floorMod(seed, Accidents.Kind.values().length + 1);
         simulation.accident = drawn == 0 ? null : Accidents.Kind.values()[drawn - 1];
         return new PurgeReport(reportOf(simulation), simulation.purgedAmidFaults, simulation.purgedCount());
