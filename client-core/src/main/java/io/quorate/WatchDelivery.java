@@ -59,7 +59,7 @@ final class WatchDelivery<T> implements Watch, CopyReads.Handler {
     private @Nullable KeyState latest;
     private @Nullable KeyState told;
     private @Nullable QuorateException error;
-    private boolean hasToldError;
+    private @Nullable QuorateException toldError;
     private boolean isDelivering;
 
     private WatchDelivery(
@@ -108,10 +108,18 @@ final class WatchDelivery<T> implements Watch, CopyReads.Handler {
     }
 
     private void deliverSoon() {
-        if (!isDelivering && (hasNewValue() || hasToldError != (error != null))) {
+        if (!isDelivering && (hasNewValue() || hasNewStatus())) {
             executor.execute(this::deliver);
             isDelivering = true;
         }
+    }
+
+    /** An outage must not hide a permanent error that follows it. */
+    private boolean hasNewStatus() {
+        if (error == null) {
+            return toldError != null;
+        }
+        return toldError == null || (toldError.retryable() && !error.retryable());
     }
 
     private boolean hasNewValue() {
@@ -146,10 +154,10 @@ final class WatchDelivery<T> implements Watch, CopyReads.Handler {
             told = state;
             return () -> listener.onValue(subject.result().apply(state));
         }
-        if (hasToldError == (cause != null)) {
+        if (!hasNewStatus()) {
             return () -> {};
         }
-        hasToldError = cause != null;
+        toldError = cause;
         return cause == null ? listener::onResumed : () -> tellError(cause);
     }
 

@@ -23,6 +23,7 @@ public interface WatchListener<T> {
 
     /**
      * Tells that the key cannot be read, so that the last value may be outdated. The watch keeps trying.
+     * It tells once more if the cause stops being {@linkplain QuorateException#retryable() retryable}.
      *
      * @param cause why its get has failed
      */
