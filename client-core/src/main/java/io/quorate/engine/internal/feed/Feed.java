@@ -54,6 +54,7 @@ public final class Feed {
     private List<FeedSource> sources = List.of();
     private long usedNs;
     private boolean isRefused;
+    private boolean wasPrefixRefused;
     private boolean hasWarned;
 
     Feed(
@@ -176,9 +177,15 @@ public final class Feed {
         if (!Arrays.equals(wanted, prefix)) {
             rest();
             prefix = wanted;
+            wasPrefixRefused = false;
         }
         prefixRevision = keys.revision();
         isRefused = false;
+    }
+
+    /** The key that got the prefix refused may leave only after that refusal. */
+    void onKeyRemoved() {
+        isRefused |= wasPrefixRefused;
     }
 
     private void place(final Topology current, final long nowNs) {
@@ -264,6 +271,7 @@ public final class Feed {
     boolean onFailure(final FeedSource source, final boolean isRefusal) {
         source.nextAskNs = env.nowNs() + (isRefusal ? AFTER_REFUSAL_NS : AFTER_FAILURE_NS);
         isRefused |= isRefusal;
+        wasPrefixRefused |= isRefusal;
         final boolean isFirst = isRefusal && !hasWarned;
         hasWarned |= isRefusal;
         return isFirst;

@@ -94,6 +94,7 @@ public final class Feeds implements FeedReceiver {
         if (keys.remove(keyId, follower)) {
             // Their witnesses will no longer tell of the key.
             copies.onNotice(keyId, FeedFields.ANY_VERSION);
+            keyFeed().onKeyRemoved();
         }
     }
 
