@@ -16,6 +16,7 @@ import io.quorate.load.cli.operation.GetCommand;
 import io.quorate.load.cli.operation.PurgeCommand;
 import io.quorate.load.cli.operation.PutCommand;
 import io.quorate.load.cli.operation.RingCommand;
+import io.quorate.load.cli.operation.WatchCommand;
 import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.option.load.ConfigOptions;
 import io.quorate.load.cli.program.CommandFailure;
@@ -109,6 +110,7 @@ public final class Quorate implements Runnable {
             GetCommand.class,
             PutCommand.class,
             DeleteCommand.class,
+            WatchCommand.class,
             AtomicCommand.class,
             LockCommand.class,
             KeysCommand.class,

@@ -37,6 +37,17 @@ public final class ItemJson {
         return withVersion(forExport(item), item);
     }
 
+    /** {@return the line of a watch whose key has no value} */
+    public static JsonObject forAbsent(final byte[] key, final boolean isAtomic) {
+        final JsonObject line = new JsonObject();
+        addBytes(line, "key", key);
+        line.addProperty("absent", true);
+        if (isAtomic) {
+            line.addProperty("atomic", true);
+        }
+        return line;
+    }
+
     static JsonObject forListing(final Item item) {
         final JsonObject line = new JsonObject();
         addBytes(line, "key", item.key());

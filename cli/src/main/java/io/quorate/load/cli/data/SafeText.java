@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Shows bytes as text where a terminal cannot take them for commands. */
-final class SafeText {
+public final class SafeText {
     private static final char REPLACEMENT = '\ufffd';
     private static final int ZERO_WIDTH_NON_JOINER = 0x200C;
     private static final int ZERO_WIDTH_JOINER = 0x200D;
@@ -27,7 +27,7 @@ final class SafeText {
     }
 
     /** One line. The bytes of a backslash, of control characters and of what is no UTF-8 become {@code \xNN}, as printf reads them. */
-    static String escaped(final byte[] bytes) {
+    public static String escaped(final byte[] bytes) {
         final String decoded = decode(bytes);
         final Charset charset = decoded == null ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
         final String text = decoded == null ? new String(bytes, charset) : decoded;
