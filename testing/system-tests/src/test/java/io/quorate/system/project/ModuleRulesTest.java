@@ -125,6 +125,11 @@ class ModuleRulesTest {
             join(CORE, "io.micrometer.core..", "org.HdrHistogram..", "org.jspecify.."));
 
     @ArchTest
+    static final ArchRule NEAR_CACHE_KNOWS_CORE_CAFFEINE_AND_MICROMETER = onlyKnow(
+            new String[] {"io.quorate.near.."},
+            join(CORE, "com.github.benmanes.caffeine..", "io.micrometer.core..", "org.jspecify.."));
+
+    @ArchTest
     static final ArchRule OPENTELEMETRY_KNOWS_CORE_AND_ITS_API = onlyKnow(
             new String[] {"io.quorate.opentelemetry.."},
             join(CORE, "io.opentelemetry.api..", "io.opentelemetry.context..", "org.jspecify.."));
