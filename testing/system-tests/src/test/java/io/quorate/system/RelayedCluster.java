@@ -120,12 +120,17 @@ public final class RelayedCluster implements AutoCloseable {
 
     /** Settings of a client on this machine, with the defaults of the URL. */
     public QuorateClientBuilder client(final Machine machine) {
-        final QuorateClientBuilder builder = QuorateClient.builder(url());
+        return client(machine, NodeTransport.chosen());
+    }
+
+    /** The same by this transport. */
+    public QuorateClientBuilder client(final Machine machine, final NodeTransport transport) {
+        final QuorateClientBuilder builder = QuorateClient.builder(transport.url(String.join(",", names)));
         // The clients of one JVM share its resolver.
         return machine == Machine.CLIENT_A
                 ? builder
-                : builder.transport(new ReroutedTransport(
-                        NodeTransport.chosen().create(DEFAULT_DIAL_TIMEOUT, null, null), machine.relayHost));
+                : builder.transport(
+                        new ReroutedTransport(transport.create(DEFAULT_DIAL_TIMEOUT, null, null), machine.relayHost));
     }
 
     /** Stops all that one machine sends to another, whichever has dialled. */
@@ -154,6 +159,16 @@ public final class RelayedCluster implements AutoCloseable {
         }
     }
 
+    /** Undoes {@link #cutOneWay}. */
+    public void healOneWay(final Machine from, final Machine to) {
+        if (NODES.contains(to)) {
+            relays.get(new Route(from, to)).resumeRequests();
+        }
+        if (NODES.contains(from)) {
+            relays.get(new Route(to, from)).resumeReplies();
+        }
+    }
+
     /** Restores one link in both directions. */
     public void heal(final Machine one, final Machine other) {
         for (final Route route : List.of(new Route(one, other), new Route(other, one))) {
@@ -166,6 +181,11 @@ public final class RelayedCluster implements AutoCloseable {
     /** Restores all links. */
     public void heal() {
         relays.values().forEach(Firewall::resume);
+    }
+
+    /** Ends a node as a crash of its machine would. */
+    public void kill(final Machine node) throws InterruptedException {
+        nodes.kill(NODES.indexOf(node));
     }
 
     @Override

@@ -69,6 +69,16 @@ public final class Firewall implements AutoCloseable {
         replies.release();
     }
 
+    /** The same for only what clients have sent. */
+    public void resumeRequests() {
+        requests.release();
+    }
+
+    /** The same for only what the server has sent. */
+    public void resumeReplies() {
+        replies.release();
+    }
+
     private void accept() {
         try {
             while (true) {
