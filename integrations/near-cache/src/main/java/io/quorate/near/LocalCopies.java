@@ -91,7 +91,9 @@ final class LocalCopies<R> {
         final String gap = options.isAtomic()
                 ? null
                 : QuorumRules.gap(replication, replication.ring().replicationFactor());
-        if (gap != null) {
+        // A cluster may have fewer members than N.
+        if (gap != null
+                && QuorumRules.gap(replication, calls.engine().ringHealth().members()) != null) {
             throw new IllegalStateException("a near cache of plain keys cannot keep its promise with " + gap);
         }
     }

@@ -1,11 +1,11 @@
 package io.quorate.testkit.simulation;
-import io.quorate.error.ClockSkewException;
 
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.feed.Feed;
 import io.quorate.engine.internal.local.KeyState;
+import io.quorate.error.ClockSkewException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.internal.atomic.Change;
@@ -99,15 +99,32 @@ final class NearSimulation {
         }
         world.runUntil(RUN_NS + Crowd.TIMEOUT_NS);
         final String unrest = cluster.heal();
-        if (unrest != null) { violations.add(unrest); } else if (!awaitWatches() && !(outlivesFutureBallots() && awaitWatches())) { violations.add("a watch does not end on the last value: " + watched.values()); } return this; }
+        if (unrest != null) {
+            violations.add(unrest);
+        } else if (!awaitWatches() && !(outlivesFutureBallots() && awaitWatches())) {
+            violations.add("a watch does not end on the last value: " + watched.values());
+        }
+        return this;
+    }
 
-private boolean awaitWatches() { return cluster.await(60 * Crowd.SECOND_NS, () -> watched.entrySet().stream().allMatch(last -> last.getValue() != null && missedBy(last.getKey(), last.getValue(), world.nowNs() + stalenessNs) == null)); }
+    private boolean awaitWatches() {
+        return cluster.await(60 * Crowd.SECOND_NS, () -> watched.entrySet().stream()
+                .allMatch(last -> last.getValue() != null
+                        && missedBy(last.getKey(), last.getValue(), world.nowNs() + stalenessNs) == null));
+    }
 
-/** A ballot from the future fails every get that needs a round, until its time has come. */
-private boolean outlivesFutureBallots() {
-final CompletableFuture<Verdict> round = Crowd.call(watched.keySet().iterator().next().client.engine().part(AtomicEngine.class), key, Changes.SETTLE, Crowd.TIMEOUT_NS);
-cluster.await(2 * Crowd.TIMEOUT_NS, round::isDone);
-cluster.moveAllClocks(TimeUnit.HOURS.toNanos(2)); return round.handle((verdict, error) -> error instanceof ClockSkewException).getNow(false); }
+    /** A ballot from the future fails every get that needs a round, until its time has come. */
+    private boolean outlivesFutureBallots() {
+        final CompletableFuture<Verdict> round = Crowd.call(
+                watched.keySet().iterator().next().client.engine().part(AtomicEngine.class),
+                key,
+                Changes.SETTLE,
+                Crowd.TIMEOUT_NS);
+        cluster.await(2 * Crowd.TIMEOUT_NS, round::isDone);
+        cluster.moveAllClocks(TimeUnit.HOURS.toNanos(2));
+        return round.handle((verdict, error) -> error instanceof ClockSkewException)
+                .getNow(false);
+    }
 
     private void begin(final ClientProcess client) {
         final Feed feed = NearReader.subscribe(client, stalenessNs);
