@@ -40,7 +40,6 @@ import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.inprocess.EmbeddedNode;
 import io.quorate.transport.inprocess.FaultPlan;
 import io.quorate.version.Version;
-import java.lang.ref.Reference;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -517,8 +516,18 @@ class NearCacheTest {
                 .tags("cache", "prices", "app", "shop")
                 .gauge()
                 .value());
-        // Meters hold their cache weakly.
-        Reference.reachabilityFence(cache);
+        // Only now, since meters hold their cache weakly.
+        cache.close();
+    }
+
+    @Test
+    void shouldBuildWhenTheClusterHasFewerMembersThanReplicas() {
+        try (EmbeddedCluster single = EmbeddedCluster.start(1);
+                QuorateClient alone =
+                        single.clientBuilder().readQuorum(1).writeQuorum(1).connect();
+                NearCache cache = NearCache.builder(alone, "").build()) {
+            assertFalse(cache.get("k").found());
+        }
     }
 
     private QuorateClient connect(final QuorateClientBuilder builder) {

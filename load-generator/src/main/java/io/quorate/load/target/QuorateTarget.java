@@ -126,6 +126,7 @@ public final class QuorateTarget implements Target, ReplicaView {
         this.allClients = new CopyOnWriteArrayList<>();
     }
 
+    @SuppressWarnings("UnnecessaryMethodReference") // it leaves out the cluster's close
     private QuorateTarget(final QuorateTarget first) {
         // Only the first stops the cluster.
         this.cluster = first.cluster::connect;

@@ -21,7 +21,6 @@ import io.quorate.validation.KeyValuePolicy;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -39,7 +38,7 @@ final class LimiterSimulationTest {
     /** The permits that each window has allowed, by its expiry. */
     private final TreeMap<Long, Long> allowed = new TreeMap<>();
 
-    private final Map<ClientProcess, Allowance> allowances = new IdentityHashMap<>();
+    private final IdentityHashMap<ClientProcess, Allowance> allowances = new IdentityHashMap<>();
     private Consumer<PermitDecision> onLocal = decision -> {};
     private int refusals;
     private int failures;
