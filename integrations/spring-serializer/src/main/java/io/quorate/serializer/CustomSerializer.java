@@ -1,5 +1,6 @@
 package io.quorate.serializer;
 
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
@@ -81,6 +82,19 @@ interface CustomSerializer {
         @Override
         public @Nullable Object read(final byte[] bytes) {
             return serializer.deserialize(bytes);
+        }
+    }
+
+    /** Needs no bean. */
+    record OfFunctions(Function<Object, byte[]> writer, Function<byte[], ?> reader) implements CustomSerializer {
+        @Override
+        public byte @Nullable [] write(final Object value) {
+            return writer.apply(value);
+        }
+
+        @Override
+        public @Nullable Object read(final byte[] bytes) {
+            return reader.apply(bytes);
         }
     }
 }

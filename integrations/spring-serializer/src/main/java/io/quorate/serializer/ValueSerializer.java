@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -80,6 +81,26 @@ public final class ValueSerializer {
     public ValueSerializer preferring(final String name, final BeanFactory beans) {
         final CustomSerializer found = CustomSerializer.in(beans, name, name);
         return found == null ? this : new ValueSerializer(standard, found);
+    }
+
+    /**
+     * {@return a serializer that uses two functions, and still reads what Java serialization has written}
+     *
+     * @param writer gives the bytes of a value
+     * @param reader gives the value of such bytes
+     * @since 0.7.0
+     */
+    public ValueSerializer using(final Function<Object, byte[]> writer, final Function<byte[], ?> reader) {
+        return new ValueSerializer(standard, new CustomSerializer.OfFunctions(writer, reader));
+    }
+
+    /**
+     * {@return Java serialization alone, with the same allow-list}
+     *
+     * @since 0.7.0
+     */
+    public ValueSerializer withoutCustom() {
+        return new ValueSerializer(standard, null);
     }
 
     /** {@return whether it writes by the application's serializer} */
