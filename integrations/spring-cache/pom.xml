@@ -29,6 +29,12 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-spring-serializer</artifactId>
     </dependency>
+    <!-- It brings Caffeine, which changes what Spring Boot configures. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-near-cache</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -44,6 +50,24 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context-support</artifactId>
+      <version>6.2.19</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>3.7.19</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -71,6 +95,11 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-inprocess</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

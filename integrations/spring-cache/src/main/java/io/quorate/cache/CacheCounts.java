@@ -7,4 +7,8 @@ record CacheCounts(LongAdder hits, LongAdder misses, LongAdder puts, LongAdder d
     CacheCounts() {
         this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
     }
+
+    void countPut(final boolean isStored) {
+        (isStored ? puts : dropped).increment();
+    }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Spliterator;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -31,7 +32,9 @@ import org.springframework.util.ReflectionUtils;
  *
  * <p>Equal keys must have the same <em>text</em>, or an evict would miss. So an object of an unknown class counts by its
  * {@code toString()}, as on Redis: its fields may hold more than {@code equals} looks at. But {@code toString()} may also show less.
- * So the fields make a <em>fingerprint</em>, and an entry with another one is a miss.
+ * So the fields make a <em>fingerprint</em>, and an entry with another one is a miss. So does the order of a map or a set.
+ *
+ * <p>Texts must never change, or evicts would not reach the entries of other releases.
  */
 final class CacheKey {
     /** A key may refer to a whole graph of objects. */
@@ -58,14 +61,52 @@ final class CacheKey {
 
     private CacheKey() {}
 
-    static String textOf(final @Nullable Object key) {
-        return describe(key, CacheKey::textOf, CacheKey::ownTextOf);
+    static String textOf(final Object key, final KeyConverters converters) {
+        return new Naming(converters).of(key);
+    }
+
+    private static final class Naming {
+        private final KeyConverters converters;
+        private int depth;
+        private int objects;
+
+        Naming(final KeyConverters converters) {
+            this.converters = converters;
+        }
+
+        String of(final @Nullable Object given) {
+            final Object part = given == null ? null : converters.convert(given);
+            if (part instanceof Record) {
+                KeyClass.of(part).warnOnceOfOwnEquals();
+            }
+            return describe(part, this::of, this::ofOther);
+        }
+
+        private String ofOther(final Object part) {
+            if (hasOwnText(part)) {
+                return part.toString();
+            }
+            final KeyClass type = KeyClass.of(part);
+            if (!type.showsItsState() || isProxy(part) || depth > MAX_DEPTH || ++objects > MAX_OBJECTS) {
+                throw new IllegalStateException(
+                        "a cache key has a " + part.getClass().getName()
+                                + ", which means nothing in another instance: give it a toString() or a key converter, or name the key, as in key = \"#id\"");
+            }
+            if (type.hasStableHash(part)) {
+                return "hash " + part.hashCode();
+            }
+            type.warnOnceOfOwnEquals();
+            depth++;
+            final String fields = join(fieldsOf(part).map(this::of));
+            depth--;
+            return "fields " + fields;
+        }
     }
 
     /** A key that cannot be looked at in full gets one that matches no other, and so never hits. */
-    static String fingerprintOf(final Object key) {
+    static String fingerprintOf(final Object key, final KeyConverters converters) {
         try {
-            return new Walk().of(key);
+            return new Walk(converters).of(key);
         } catch (final RuntimeException e) {
             NEVER_HITS.log(
                     "a cache key cannot be compared, so it always misses; name the key, as in key = \"#id\"",
@@ -78,9 +119,15 @@ final class CacheKey {
         /** The depth of each object on the way to the present one. */
         private final IdentityHashMap<@Nullable Object, Integer> path = new IdentityHashMap<>();
 
+        private final KeyConverters converters;
         private int objects;
 
-        String of(final @Nullable Object part) {
+        Walk(final KeyConverters converters) {
+            this.converters = converters;
+        }
+
+        String of(final @Nullable Object given) {
+            final Object part = given == null ? null : converters.convert(given);
             if (part != null && part.getClass().getName().startsWith("org.hibernate.collection.") && objects > 0) {
                 // To look would load it, and its entity has an ID.
                 return "";
@@ -89,18 +136,35 @@ final class CacheKey {
             if (depth != null) {
                 return "cycle " + depth;
             }
-            final String text = describe(part, this::of, this::ofOther);
+            final String text = ofContent(part);
             path.remove(part);
             return text;
+        }
+
+        private String ofContent(final @Nullable Object part) {
+            if (part instanceof Map<?, ?> map) {
+                // The entries count as a level, since stored fingerprints have the depths of cycles.
+                final Set<?> entries = map.entrySet();
+                path.put(entries, path.size());
+                final String text = "map " + ofElements(entries);
+                path.remove(entries);
+                return text;
+            }
+            return part instanceof Set<?> set ? ofElements(set) : describe(part, this::of, this::ofOther);
+        }
+
+        /** The order of a hash table means nothing to a caller, and may differ between JVMs. */
+        private String ofElements(final Set<?> elements) {
+            final Stream<String> texts = elements.stream().map(this::of);
+            return "set "
+                    + join(elements.spliterator().hasCharacteristics(Spliterator.ORDERED) ? texts : texts.sorted());
         }
 
         private String ofOther(final Object part) {
             if (!isOpen(part.getClass())) {
                 return hasOwnText(part) ? part.toString() : "";
             }
-            if (++objects > MAX_OBJECTS
-                    || path.size() > MAX_DEPTH
-                    || !nameOf(part.getClass()).equals(part.getClass().getName())) {
+            if (++objects > MAX_OBJECTS || path.size() > MAX_DEPTH || isProxy(part)) {
                 throw new IllegalArgumentException(part.getClass().getName() + " is a proxy, or lies beyond "
                         + MAX_DEPTH + " levels or " + MAX_OBJECTS + " objects");
             }
@@ -170,13 +234,7 @@ final class CacheKey {
         return !String.valueOf(key).startsWith(nameOf(key.getClass()) + "@");
     }
 
-    private static String ownTextOf(final Object key) {
-        if (hasOwnText(key)) {
-            return key.toString();
-        }
-
-        throw new IllegalStateException(
-                "a cache key has a " + key.getClass().getName()
-                        + ", which means nothing in another instance: give it a toString(), or name the key, as in key = \"#id\"");
+    private static boolean isProxy(final Object key) {
+        return !nameOf(key.getClass()).equals(key.getClass().getName());
     }
 }

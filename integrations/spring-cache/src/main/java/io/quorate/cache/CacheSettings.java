@@ -2,7 +2,6 @@ package io.quorate.cache;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,11 +10,14 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
+import org.springframework.util.unit.DataSize;
 
 /** The properties in effect: Quorate's, or else those for Redis, or else the defaults. */
 record CacheSettings(
         Duration ttl,
-        Map<String, Duration> ttlByCache,
+        Map<String, QuorateCacheProperties.OneCache> caches,
+        Duration maxLoadWait,
+        boolean isTransactionAware,
         boolean cachesNull,
         String prefix,
         boolean hasMetrics,
@@ -24,22 +26,22 @@ record CacheSettings(
     static final String OWN = "spring.cache.quorate";
 
     private static final String REDIS = "spring.cache.redis.";
-    private static final Duration DEFAULT_TTL = Duration.ofHours(1);
-    private static final Duration LONGEST_TTL = Duration.ofDays(36_500);
 
     static CacheSettings of(final Environment environment) {
         final Binder binder = Binder.get(environment);
         final QuorateCacheProperties own = binder.bindOrCreate(OWN, QuorateCacheProperties.class);
-        final Map<String, Duration> ttls = new HashMap<>();
-        own.caches()
-                .forEach((name, cache) -> ttls.put(name, checked(OWN + ".caches." + name + ".", cache.timeToLive())));
+
         final List<String> allowed = new ArrayList<>(own.allowedClasses());
         allowed.addAll(listAt(binder, "spring.session.quorate.allowed-classes"));
         final String prefix = Objects.requireNonNullElse(
                 own.keyPrefix(), binder.bind(REDIS + "key-prefix", String.class).orElse(""));
         return new CacheSettings(
                 own.timeToLive() == null ? ttlOfRedis(binder) : checked(OWN + ".", own.timeToLive()),
-                ttls,
+                own.caches(),
+                CacheLimits.loadWait(
+                        OWN + ".max-load-wait",
+                        Objects.requireNonNullElse(own.maxLoadWait(), CacheLimits.DEFAULT_LOAD_WAIT)),
+                Boolean.TRUE.equals(own.transactionAware()),
                 isOn(own.cacheNullValues(), binder, "cache-null-values"),
                 isOn(own.useKeyPrefix(), binder, "use-key-prefix") ? prefix : "",
                 isOn(own.enableStatistics(), binder, "enable-statistics"),
@@ -47,8 +49,40 @@ record CacheSettings(
                 allowed);
     }
 
-    Duration ttlOf(final String cache) {
-        return ttlByCache.getOrDefault(cache, ttl);
+    QuorateCacheConfiguration defaults() {
+        final QuorateCacheConfiguration all = QuorateCacheConfiguration.defaultCacheConfig()
+                .entryTtl(ttl)
+                .prefixCacheNameWith(prefix)
+                .maxLoadWait(maxLoadWait);
+        return cachesNull ? all : all.disableCachingNullValues();
+    }
+
+    /** The properties of a single cache outrank the code, so that an operator can change them. */
+    QuorateCacheConfiguration applyTo(final String cache, final QuorateCacheConfiguration base) {
+        final QuorateCacheProperties.OneCache own = caches.get(cache);
+        if (own == null) {
+            return base;
+        }
+        final String path = OWN + ".caches." + cache + ".";
+        return withLocalHits(
+                path, own, own.timeToLive() == null ? base : base.entryTtl(checked(path, own.timeToLive())));
+    }
+
+    private static QuorateCacheConfiguration withLocalHits(
+            final String path, final QuorateCacheProperties.OneCache own, final QuorateCacheConfiguration base) {
+        if (own.maxStaleness() != null && own.localSize() == null && base.local() == null) {
+            throw new IllegalArgumentException(
+                    path + "max-staleness=" + own.maxStaleness() + " applies only to local hits: set " + path
+                            + "local-size to a size such as 32MB, or to 0 for none");
+        }
+        final LocalLimits ofCode = Objects.requireNonNullElse(
+                base.local(), new LocalLimits(DataSize.ofBytes(0), CacheLimits.DEFAULT_STALENESS));
+        final DataSize size = Objects.requireNonNullElse(own.localSize(), ofCode.size());
+        final Duration staleness = CacheLimits.staleness(
+                path + "max-staleness", Objects.requireNonNullElse(own.maxStaleness(), ofCode.maxStaleness()));
+        return size.toBytes() == 0
+                ? base.disableLocalHits()
+                : base.enableLocalHits(CacheLimits.localSize(path + "local-size", size), staleness);
     }
 
     private static boolean isOn(final @Nullable Boolean own, final Binder binder, final String name) {
@@ -60,7 +94,7 @@ record CacheSettings(
     }
 
     private static Duration ttlOfRedis(final Binder binder) {
-        final Duration ttl = binder.bind(REDIS + "time-to-live", Duration.class).orElse(DEFAULT_TTL);
+        final Duration ttl = binder.bind(REDIS + "time-to-live", Duration.class).orElse(CacheLimits.DEFAULT_TTL);
         if (ttl.isZero() || ttl.isNegative()) {
             LoggerFactory.getLogger(CacheSettings.class)
                     .warn(
@@ -68,16 +102,12 @@ record CacheSettings(
                             REDIS,
                             ttl,
                             OWN);
-            return DEFAULT_TTL;
+            return CacheLimits.DEFAULT_TTL;
         }
         return checked(REDIS, ttl);
     }
 
     private static Duration checked(final String prefix, final Duration ttl) {
-        if (ttl.compareTo(Duration.ofMillis(1)) < 0 || ttl.compareTo(LONGEST_TTL) > 0) {
-            throw new IllegalArgumentException(prefix + "time-to-live=" + ttl
-                    + " must be 1 ms to 100 years, since only expiry frees a cache's space: set a time such as 10m");
-        }
-        return ttl;
+        return CacheLimits.ttl(prefix + "time-to-live", ttl);
     }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The writes of all caches of a manager. Nodes refuse them long before they are full. Each then falls back to a delete, which
  * even a full node takes, so that no older value stays. Only if that fails too does the caller get an exception.
+ * A write that has timed out throws at once, since its fallback would wait as long again.
  */
 final class CacheWrites {
     /** Too short to be an entry. */
@@ -130,7 +131,7 @@ final class CacheWrites {
                 keys.delete(key);
                 return;
             } catch (final InDoubtException e) {
-                if (tries > 1 && System.nanoTime() - endNs >= 0) {
+                if (Outage.timeoutIn(e) != null || (tries > 1 && System.nanoTime() - endNs >= 0)) {
                     throw e;
                 }
             }
@@ -138,6 +139,9 @@ final class CacheWrites {
     }
 
     private void tolerate(final QuorateException error) {
+        if (Outage.timeoutIn(error) != null) {
+            throw error;
+        }
         if (lacksSpace(error)) {
             pausedUntilNs = System.nanoTime() + PAUSE_NS;
         }

@@ -3,6 +3,7 @@ package io.quorate.cache;
 import io.quorate.AtomicKeys;
 import io.quorate.AtomicValue;
 import io.quorate.KeyResult;
+import io.quorate.QuorateClient;
 import io.quorate.version.Version;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -47,9 +49,20 @@ final class Entries {
             byte @Nullable [] value,
             @Nullable Version version) {}
 
+    /** What a put stores. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Content(byte[] bytes, Duration ttl) {}
+
+    /** The two keys that a get reads. */
+    record Stored(AtomicValue generation, AtomicValue entry) {
+        static Stored of(final List<KeyResult<AtomicValue>> results) {
+            return new Stored(results.get(0).orElseThrow(), results.get(1).orElseThrow());
+        }
+    }
+
     private final AtomicKeys keys;
     private final CacheWrites writes;
-    private final Duration ttl;
+    private final KeyConverters converters;
     private final String identity;
 
     /** Only for operators: the hash has all that tells keys apart. */
@@ -57,53 +70,100 @@ final class Entries {
 
     private final byte[] generationKey;
 
+    private volatile @Nullable LocalEntries local;
+
     Entries(
-            final AtomicKeys keys,
+            final QuorateClient client,
             final CacheWrites writes,
             final String prefix,
             final String cache,
-            final Duration ttl) {
-        this.keys = keys;
+            final QuorateCacheConfiguration configuration) {
+        this.keys = client.atomic();
         this.writes = writes;
-        this.ttl = ttl;
+        this.converters = configuration.converters();
         this.identity = CacheKey.join(Stream.of(prefix, cache));
         final String visible = (prefix + cache).replaceAll("[^\\w.:-]", "_");
         this.visiblePrefix =
                 "spring-cache/" + visible.substring(0, Math.min(visible.length(), MAX_VISIBLE_CHARS)) + "/";
-        this.generationKey = bytesOf(nameOf("") + ".generation");
+        final String generationName = nameOf("") + ".generation";
+        this.generationKey = bytesOf(generationName);
+        final LocalLimits limits = configuration.local();
+        this.local = limits == null ? null : new LocalEntries(client, visiblePrefix, generationName, limits);
     }
 
-    Address addressOf(final Object key) {
+    Address addressOf(final Object given) {
+        final Object key = converters.convert(given);
         final boolean isPlain = key instanceof String || ClassUtils.isPrimitiveWrapper(key.getClass());
-        return new Address(nameOf(CacheKey.textOf(key)), isPlain ? "" : CacheKey.fingerprintOf(key));
+        return new Address(
+                nameOf(CacheKey.textOf(given, converters)), isPlain ? "" : CacheKey.fingerprintOf(key, converters));
+    }
+
+    /** Null for a miss. It gives no generation: with a stale one, a put would be lost. */
+    byte @Nullable [] localValue(final Address address) {
+        final LocalEntries copies = local;
+        return copies == null ? null : valueOf(address, copies.get(address.name()));
+    }
+
+    CompletableFuture<Optional<byte[]>> localValueLater(final Address address, final Executor executor) {
+        final LocalEntries copies = local;
+        if (copies == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        final CompletableFuture<Stored> read = copies.getLater(address.name());
+        return AsyncResults.moved(read, read.isDone() ? Runnable::run : executor)
+                .thenApply(stored -> Optional.ofNullable(valueOf(address, stored)));
+    }
+
+    void endLocalHits() {
+        final LocalEntries copies = local;
+        local = null;
+        if (copies != null) {
+            copies.close();
+        }
     }
 
     Found get(final Address address) {
-        return found(address, keys.getAllBytes(List.of(generationKey, bytesOf(address.name()))));
+        return found(address, Stored.of(keys.getAllBytes(keysOf(address))));
     }
 
     CompletableFuture<Found> getLater(final Address address, final Executor executor) {
-        // A plain future, since one of the client's ties its continuations to the client's threads.
-        return CompletableFuture.completedFuture(List.of(generationKey, bytesOf(address.name())))
-                .thenCompose(keys.async()::getAllBytes)
-                .whenCompleteAsync((results, error) -> {}, executor)
-                .thenApply(results -> found(address, results));
+        // Never on the caller's thread, since it may create the generation.
+        return read(address)
+                .thenApplyAsync(stored -> found(address, stored), executor)
+                .exceptionallyComposeAsync(CompletableFuture::failedFuture, executor);
     }
 
-    private Found found(final Address address, final List<KeyResult<AtomicValue>> results) {
-        final Version generation = results.get(0).orElseThrow().version();
-        final AtomicValue entry = results.get(1).orElseThrow();
-        if (generation == null) {
-            // Now, so that a clear during the caller's load ends what that puts.
-            return new Found(newGeneration(), null, entry.version());
-        }
-        final byte[] bytes = entry.bytes();
-        if (bytes != null
+    /** It may complete on a thread of the client. */
+    CompletableFuture<Stored> read(final Address address) {
+        // A plain future, since one of the client's ties its continuations to the client's threads.
+        return CompletableFuture.completedFuture(keysOf(address))
+                .thenCompose(keys.async()::getAllBytes)
+                .thenApply(Stored::of);
+    }
+
+    private List<byte[]> keysOf(final Address address) {
+        return List.of(generationKey, bytesOf(address.name()));
+    }
+
+    private Found found(final Address address, final Stored stored) {
+        final Version generation = stored.generation().version();
+        // A missing one is created now, so that a clear during the caller's load ends what that puts.
+        return new Found(
+                generation == null ? newGeneration() : generation,
+                valueOf(address, stored),
+                stored.entry().version());
+    }
+
+    private static byte @Nullable [] valueOf(final Address address, final Stored stored) {
+        final Version generation = stored.generation().version();
+        final byte[] bytes = stored.entry().bytes();
+        if (generation != null
+                && bytes != null
                 && bytes.length >= HEADER_BYTES
                 && Arrays.equals(bytes, 0, HEADER_BYTES, encode(address, generation, new byte[0]), 0, HEADER_BYTES)) {
-            return new Found(generation, Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length), entry.version());
+            return Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length);
         }
-        return new Found(generation, null, entry.version());
+        return null;
     }
 
     /** Null if the cache has none, and no space for one. */
@@ -118,20 +178,24 @@ final class Entries {
     }
 
     /** Returns false if the key has lost its entry instead. */
-    boolean put(final Address address, final @Nullable Version generation, final byte[] value) {
+    boolean put(final Address address, final @Nullable Version generation, final Content content) {
         if (generation == null) {
             evict(address);
             return false;
         }
-        return writes.setOrRemove(bytesOf(address.name()), encode(address, generation, value), ttl, generationKey);
+        return writes.setOrRemove(
+                bytesOf(address.name()), encode(address, generation, content.bytes()), content.ttl(), generationKey);
     }
 
     /** Puts a value unless the key has changed since a miss. */
-    CacheWrites.Replacement replace(final Address address, final Found miss, final byte[] value) {
+    CacheWrites.Replacement replace(final Address address, final Found miss, final Content content) {
         return miss.generation() == null
                 ? CacheWrites.Replacement.REFUSED
                 : writes.replace(
-                        bytesOf(address.name()), encode(address, miss.generation(), value), ttl, miss.version());
+                        bytesOf(address.name()),
+                        encode(address, miss.generation(), content.bytes()),
+                        content.ttl(),
+                        miss.version());
     }
 
     void evict(final Address address) {

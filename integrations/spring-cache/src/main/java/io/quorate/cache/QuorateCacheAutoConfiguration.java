@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -51,8 +52,20 @@ public class QuorateCacheAutoConfiguration {
     @Bean
     @Conditional(NoOtherType.class)
     @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
-    QuorateCacheManager cacheManager(final QuorateClient client, final ConfigurableApplicationContext context) {
-        return new QuorateCacheManager(client, context);
+    QuorateCacheManager cacheManager(
+            final QuorateClient client,
+            final ConfigurableApplicationContext context,
+            final ObjectProvider<QuorateCacheConfiguration> defaults,
+            final ObjectProvider<QuorateCacheManagerBuilderCustomizer> customizers) {
+        final QuorateCacheManagerBuilder builder = QuorateCacheManager.builder(client, context);
+        defaults.ifAvailable(builder::cacheDefaults);
+        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+        return builder.build();
+    }
+
+    @Bean
+    static AsyncResults quorateCacheAsyncResults(final ObjectProvider<QuorateCacheManager> managers) {
+        return new AsyncResults(managers);
     }
 
     @Bean
@@ -61,10 +74,10 @@ public class QuorateCacheAutoConfiguration {
             if (!namesOf(context, QuorateCacheManager.class.getName()).isEmpty()) {
                 CUSTOMIZERS.forEach(type -> namesOf(context, type)
                         .forEach(name -> LOG.warn(
-                                "the bean {} has no effect on Quorate's caches: move its TTLs and prefix to {}.*, and its serializer to a bean {}",
+                                "the bean {} has no effect on Quorate's caches: move its settings, such as transaction awareness, TTLs and serializers,"
+                                        + " to a QuorateCacheManagerBuilderCustomizer or to {}.*",
                                 name,
-                                CacheSettings.OWN,
-                                QuorateCacheManager.SERIALIZER_BEAN)));
+                                CacheSettings.OWN)));
             } else if (!namesOf(context, REDIS_MANAGER).isEmpty()) {
                 LOG.warn(
                         "caches stay in Redis: to move them, remove spring.cache.type and the application's RedisCacheManager");

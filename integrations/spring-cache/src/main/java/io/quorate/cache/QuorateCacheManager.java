@@ -1,42 +1,47 @@
 package io.quorate.cache;
 
-import io.quorate.AtomicKeys;
 import io.quorate.QuorateClient;
 import io.quorate.serializer.ValueSerializer;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.AbstractCacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Keeps caches in atomic keys, so that all instances of an application share them. A cache is created when it is first used.
  *
  * <p><b>Guarantee.</b> Once an evict or a clear has returned, no instance reads an entry whose put had returned before it began.
+ * With {@linkplain QuorateCacheConfiguration#enableLocalHits local hits}, other instances may do so for {@code maxStaleness}.
  *
  * <p><b>Threads.</b> Thread-safe. Calls block like those of the client. Futures complete on daemon threads of this manager, which end when idle.
  *
  * <p><b>Errors.</b> A put that the nodes refuse removes the entry, and is no error. A cluster that cannot be reached causes a
  * {@link io.quorate.error.QuorateException}, which Spring passes to its {@code CacheErrorHandler}.
  */
-public final class QuorateCacheManager extends AbstractCacheManager {
+public final class QuorateCacheManager extends AbstractCacheManager implements DisposableBean {
     static final String SERIALIZER_BEAN = "quorateCacheSerializer";
 
     /** Spring calls the blocking put in a future's continuation. */
     private static final int THREADS = 32;
 
-    private final AtomicKeys keys;
-    private final CacheSettings settings;
+    private final QuorateClient client;
+    private final ManagerOptions options;
     private final CacheWrites writes;
-    private final ValueSerializer serializer;
+    private final ValueFormat format;
     private final Executor executor;
-    private final List<QuorateCache> created = new CopyOnWriteArrayList<>();
+    private final Map<String, QuorateCache> created = new ConcurrentHashMap<>();
     private final List<Consumer<QuorateCache>> observers = new CopyOnWriteArrayList<>();
 
     /**
@@ -46,12 +51,15 @@ public final class QuorateCacheManager extends AbstractCacheManager {
      * @param context has the {@linkplain QuorateCacheProperties properties}, the application's classes and its serializer
      */
     public QuorateCacheManager(final QuorateClient client, final ConfigurableApplicationContext context) {
-        this.keys = client.atomic();
-        this.settings = CacheSettings.of(context.getEnvironment());
-        this.writes = new CacheWrites(keys);
-        this.serializer = ValueSerializer.of(
-                        settings.allowedClasses(), CacheSettings.OWN + ".allowed-classes", context.getBeanFactory())
-                .preferring(SERIALIZER_BEAN, context.getBeanFactory());
+        this(client, context, builder(client, context).options());
+    }
+
+    QuorateCacheManager(
+            final QuorateClient client, final ConfigurableApplicationContext context, final ManagerOptions options) {
+        this.client = client;
+        this.options = options;
+        this.writes = new CacheWrites(client.atomic());
+        this.format = defaultFormat(context, options);
         final ClassLoader loader = context.getClassLoader();
         this.executor = new ForkJoinPool(
                 THREADS,
@@ -65,32 +73,99 @@ public final class QuorateCacheManager extends AbstractCacheManager {
                 true);
     }
 
+    /**
+     * {@return a builder that begins with the properties} Customizer beans do not apply to it.
+     *
+     * @param client must allow binary values, as one from a URL does; the caller closes it
+     * @param context has the properties, the application's classes and its serializer
+     * @since 0.7.0
+     */
+    public static QuorateCacheManagerBuilder builder(
+            final QuorateClient client, final ConfigurableApplicationContext context) {
+        return new QuorateCacheManagerBuilder(client, context);
+    }
+
+    private static ValueFormat defaultFormat(
+            final ConfigurableApplicationContext context, final ManagerOptions options) {
+        final ValueSerializer ofSessions = ValueSerializer.of(
+                options.allowedClasses(), CacheSettings.OWN + ".allowed-classes", context.getBeanFactory());
+        final ValueSerializer own = ofSessions.withoutCustom().preferring(SERIALIZER_BEAN, context.getBeanFactory());
+        if (own.isCustom() || !ofSessions.isCustom()) {
+            return new ValueFormat.Own(own);
+        }
+        if (options.configurations().anyMatch(each -> each.serializer().isEmpty())) {
+            LoggerFactory.getLogger(QuorateCacheManager.class)
+                    .warn(
+                            "the serializer of sessions (springSessionDefaultRedisSerializer or springSessionConversionService) also writes the caches,"
+                                    + " unlike on Redis: declare a bean {}, or choose serializeValuesWithJava() in a QuorateCacheManagerBuilderCustomizer",
+                            SERIALIZER_BEAN);
+        }
+        return new ValueFormat.OfSessions(ofSessions, new RareWarning());
+    }
+
     @Override
     protected Collection<? extends Cache> loadCaches() {
-        return Stream.concat(settings.names().stream(), settings.ttlByCache().keySet().stream())
-                .distinct()
-                .map(this::getMissingCache)
+        return options.named().entrySet().stream()
+                .map(each -> cacheOf(each.getKey(), each.getValue()))
                 .toList();
     }
 
     @Override
-    protected Cache getMissingCache(final String name) {
-        final QuorateCache cache = new QuorateCache(
-                name,
-                settings.cachesNull(),
-                new Entries(keys, writes, settings.prefix(), name, settings.ttlOf(name)),
-                serializer,
-                executor);
-        created.add(cache);
+    protected @Nullable Cache getMissingCache(final String name) {
+        final QuorateCacheConfiguration configuration = options.named().getOrDefault(name, options.ofOthers());
+        return configuration == null ? null : cacheOf(name, configuration);
+    }
+
+    /** Spring initializes a built manager once more, which must not double its caches. */
+    private QuorateCache cacheOf(final String name, final QuorateCacheConfiguration configuration) {
+        final QuorateCache cache = created.computeIfAbsent(name, same -> newCache(name, configuration));
         observers.forEach(observer -> observer.accept(cache));
         return cache;
     }
 
+    private QuorateCache newCache(final String name, final QuorateCacheConfiguration configuration) {
+        final ValueFormat chosen = configuration
+                .serializer()
+                .<ValueFormat>map(choice -> new ValueFormat.Own(choice.apply(format.serializer())))
+                .orElse(format);
+        final CacheValues values = new CacheValues(name, configuration, chosen);
+        final CacheCounts counts = new CacheCounts();
+        return new QuorateCache(
+                name,
+                configuration,
+                counts,
+                prefix -> new Region(
+                        new Entries(client, writes, prefix, name, configuration),
+                        values,
+                        counts,
+                        new SharedLoads(configuration.loadWait()),
+                        executor));
+    }
+
+    @Override
+    protected Cache decorateCache(final Cache cache) {
+        return options.isTransactionAware() ? new TransactionAwareCacheDecorator(cache) : cache;
+    }
+
+    /**
+     * Frees the local copies; later hits are read by quorum. Spring calls it for a bean. It does not close the client.
+     *
+     * @since 0.7.0
+     */
+    @Override
+    public void destroy() {
+        created.values().forEach(QuorateCache::endLocalHits);
+    }
+
+    Executor executor() {
+        return executor;
+    }
+
     /** Tells of every cache at least once, also of later ones, unless metrics are off. */
     void observe(final Consumer<QuorateCache> observer) {
-        if (settings.hasMetrics()) {
+        if (options.hasMetrics()) {
             observers.add(observer);
-            created.forEach(observer);
+            created.values().forEach(observer);
         }
     }
 }

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
 
 /**
  * The properties below {@code spring.cache.quorate}. One that is not set is taken from {@code spring.cache.redis}.
@@ -17,6 +19,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param enableStatistics Whether Micrometer gets the metrics of caches. By default true.
  * @param caches Settings of single caches, by their names.
  * @param allowedClasses Further classes that entries may hold, as patterns of ObjectInputFilter such as com.example.**.
+ * @param transactionAware Whether puts, evicts and clears within a transaction wait for its commit. By default false. Since 0.7.0.
+ * @param maxLoadWait How long a caller with sync = true waits for the load of another. By default one minute. Since 0.7.0.
  */
 @ConfigurationProperties(prefix = "spring.cache.quorate", ignoreUnknownFields = false)
 public record QuorateCacheProperties(
@@ -26,12 +30,75 @@ public record QuorateCacheProperties(
         @Nullable Boolean useKeyPrefix,
         @Nullable Boolean enableStatistics,
         @DefaultValue Map<String, OneCache> caches,
-        @DefaultValue List<String> allowedClasses) {
+        @DefaultValue List<String> allowedClasses,
+        @Nullable Boolean transactionAware,
+        @Nullable Duration maxLoadWait) {
+
+    /**
+     * Takes all properties.
+     *
+     * @since 0.7.0
+     */
+    @ConstructorBinding
+    public QuorateCacheProperties {}
+
+    /**
+     * Leaves the other properties unset.
+     *
+     * @param timeToLive how long an entry lives
+     * @param cacheNullValues whether null is cached
+     * @param keyPrefix keeps applications apart
+     * @param useKeyPrefix whether the prefix applies
+     * @param enableStatistics whether Micrometer gets metrics
+     * @param caches settings of single caches
+     * @param allowedClasses further classes that entries may hold
+     */
+    public QuorateCacheProperties(
+            final @Nullable Duration timeToLive,
+            final @Nullable Boolean cacheNullValues,
+            final @Nullable String keyPrefix,
+            final @Nullable Boolean useKeyPrefix,
+            final @Nullable Boolean enableStatistics,
+            final Map<String, OneCache> caches,
+            final List<String> allowedClasses) {
+        this(
+                timeToLive,
+                cacheNullValues,
+                keyPrefix,
+                useKeyPrefix,
+                enableStatistics,
+                caches,
+                allowedClasses,
+                null,
+                null);
+    }
 
     /**
      * The settings of one cache.
      *
      * @param timeToLive How long its entries live.
+     * @param localSize The heap for local hits. By default 0, which turns them off. Since 0.7.0.
+     * @param maxStaleness The time within which changes by other instances reach local hits. By default one second. Since 0.7.0.
      */
-    public record OneCache(Duration timeToLive) {}
+    public record OneCache(
+            @Nullable Duration timeToLive,
+            @Nullable DataSize localSize,
+            @Nullable Duration maxStaleness) {
+        /**
+         * Takes all settings.
+         *
+         * @since 0.7.0
+         */
+        @ConstructorBinding
+        public OneCache {}
+
+        /**
+         * Sets only the TTL.
+         *
+         * @param timeToLive how long its entries live
+         */
+        public OneCache(final Duration timeToLive) {
+            this(timeToLive, null, null);
+        }
+    }
 }

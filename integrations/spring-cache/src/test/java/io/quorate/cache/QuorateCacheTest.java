@@ -1,6 +1,8 @@
 package io.quorate.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,13 +14,18 @@ import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.node.MemoryEngine;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.inprocess.EmbeddedCluster;
+import io.quorate.version.Version;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Date;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,16 +33,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.support.GenericApplicationContext;
@@ -124,10 +137,7 @@ class QuorateCacheTest {
     @Test
     void shouldShareAnEntryWhenKeysAreEqual() {
         cache.put(new SimpleKey(new LinkedHashSet<>(List.of(1, 2)), List.of(TimeUnit.DAYS)), "v");
-        assertEquals(
-                "v",
-                other.get(
-                        new SimpleKey(new LinkedHashSet<>(List.of(2, 1)), Arrays.asList(TimeUnit.DAYS)), String.class));
+        assertEquals("v", other.get(new SimpleKey(Set.of(2, 1), Arrays.asList(TimeUnit.DAYS)), String.class));
     }
 
     @Test
@@ -266,5 +276,137 @@ class QuorateCacheTest {
             unequal.node(2).crash();
             assertNull(entries.get("k"));
         }
+    }
+
+    @Test
+    void shouldKeepWhatAThreadPutsWhenItHasClearedTheCacheItself() {
+        assertNull(cache.get("blocking"));
+        assertNull(cache.retrieve("future").join());
+        cache.get("sync", () -> {
+            cache.clear();
+            return "new";
+        });
+        cache.put("blocking", "new");
+        cache.put("future", "new");
+        List.of("blocking", "future", "sync").forEach(key -> assertEquals("new", other.get(key, String.class), key));
+
+        cache.retrieve("continued")
+                .thenRun(() -> {
+                    cache.clear();
+                    cache.put("continued", "new");
+                })
+                .join();
+        assertEquals("new", other.get("continued", String.class));
+    }
+
+    @Test
+    void shouldKeepNoOldValueWhenFuturesOverlapAClear() {
+        cache.retrieve("k").join();
+        cache.retrieve("k").join();
+        other.clear();
+        cache.retrieve("k").join();
+        for (final String value : List.of("new", "old", "old")) {
+            cache.put("k", value);
+            assertNotEquals("old", other.get("k", String.class));
+        }
+        cache.put("k", "later");
+        assertEquals("later", other.get("k", String.class));
+    }
+
+    @Test
+    void shouldForgetAFuturesMissWhenItsPutIsLongOverdue() {
+        final AtomicLong clockNs = new AtomicLong();
+        final OpenMisses misses = new OpenMisses(clockNs::get);
+        final OpenMisses.Reading later = new OpenMisses.Generation(new Version(2, 1));
+        misses.addForFuture("k", new OpenMisses.Generation(new Version(1, 1)), new OpenMisses.FutureCall());
+        clockNs.set(TimeUnit.SECONDS.toNanos(11));
+        misses.addForFuture("k", later, new OpenMisses.FutureCall());
+        assertEquals(later, misses.take("k"));
+    }
+
+    @Test
+    @Timeout(50)
+    void shouldNotWaitWhenALoadAsksForItsOwnKey() {
+        assertEquals("v", cache.get("a", () -> cache.get("b", () -> cache.get("a", () -> "v"))));
+        assertEquals(
+                "v",
+                cache.retrieve("c", () -> cache.retrieve("c", () -> CompletableFuture.completedFuture("v")))
+                        .join());
+        assertEquals("v", cache.get("d", () -> cache.retrieve("d", () -> CompletableFuture.completedFuture("v"))
+                .join()));
+    }
+
+    @Test
+    @Timeout(50)
+    void shouldNotWaitWhenTwoLoadsNeedEachOther() {
+        final CyclicBarrier both = new CyclicBarrier(2);
+        Stream.of(0, 1)
+                .map(key -> CompletableFuture.supplyAsync(
+                        () -> cache.get(key, () -> {
+                            both.await();
+                            return cache.get(1 - key, () -> "v");
+                        }),
+                        task -> new Thread(task).start()))
+                .toList()
+                .forEach(value -> assertEquals("v", value.join()));
+    }
+
+    @Test
+    void shouldLetAllWaitersLoadAtOnceWhenTheirLoadGivesNoValue() throws InterruptedException {
+        for (final Consumer<CompletableFuture<Object>> end : List.<Consumer<CompletableFuture<Object>>>of(
+                load -> load.completeExceptionally(new IOException()),
+                load -> load.complete(new File("not allowed")))) {
+            cache.clear();
+            final CompletableFuture<Object> first = new CompletableFuture<>();
+            final CountDownLatch begun = new CountDownLatch(1);
+            final CompletableFuture<Object> call = cache.retrieve("k", () -> {
+                begun.countDown();
+                return first;
+            });
+            begun.await();
+            final CyclicBarrier all = new CyclicBarrier(4);
+            final List<Thread> threads = new ArrayList<>();
+            final List<CompletableFuture<Integer>> waiters = Stream.generate(() -> CompletableFuture.supplyAsync(
+                            () -> cache.get("k", () -> all.await(30, TimeUnit.SECONDS)),
+                            task -> threads.add(new Thread(task))))
+                    .limit(4)
+                    .toList();
+            threads.forEach(Thread::start);
+            Poll.until("all wait", () -> threads.stream().allMatch(QuorateCacheTest::waitsForALoad));
+            assertFalse(call.isDone());
+            end.accept(first);
+            assertEquals(
+                    4, waiters.stream().map(CompletableFuture::join).distinct().count());
+        }
+    }
+
+    private static boolean waitsForALoad(final Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("after"));
+    }
+
+    @Test
+    void shouldMissButEvictWhenOnlyTheOrderOfAKeyDiffers() {
+        final List<Function<List<String>, Object>> kinds = List.of(LinkedHashSet::new, columns -> columns.stream()
+                .collect(Collectors.toMap(name -> name, name -> "asc", (a, b) -> a, LinkedHashMap::new)));
+        for (final Function<List<String>, Object> kind : kinds) {
+            final Object key = new SimpleKey(1, kind.apply(List.of("name", "age")));
+            final Object reversed = new SimpleKey(1, kind.apply(List.of("age", "name")));
+            cache.put(key, "v");
+            assertEquals("v", other.get(key, String.class));
+            assertNull(other.get(reversed));
+            other.evict(reversed);
+            assertNull(cache.get(key));
+        }
+    }
+
+    @Test
+    void shouldDescribeAKeyAsRelease6DidWhenItWorkedThere() {
+        final Object key = List.of(Map.of("a", "b"), Collections.unmodifiableSet(Set.of("y", "x")));
+        final String text = "list 33:map set 22:entry 6:text a6:text b20:set 6:text x6:text y";
+        assertEquals(text, CacheKey.textOf(key, KeyConverters.NONE));
+        assertEquals(text, CacheKey.fingerprintOf(key, KeyConverters.NONE));
+        assertEquals(
+                Pair.class.getName() + " 6:text a4:null", CacheKey.textOf(new Pair("a", null), KeyConverters.NONE));
     }
 }

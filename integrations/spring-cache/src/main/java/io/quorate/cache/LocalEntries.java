@@ -1,0 +1,47 @@
+package io.quorate.cache;
+
+import io.quorate.AtomicValue;
+import io.quorate.KeyResult;
+import io.quorate.QuorateClient;
+import io.quorate.near.NearCache;
+import io.quorate.near.NearView;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Local copies of a cache's entries and generation. No other class touches the near cache, which is optional. */
+final class LocalEntries {
+    private final NearView<AtomicValue> copies;
+    private final String generationName;
+
+    LocalEntries(
+            final QuorateClient client, final String prefix, final String generationName, final LocalLimits limits) {
+        // No caller sees the shared bytes: each hit decodes a copy.
+        this.copies = NearCache.builder(client, prefix)
+                .maxBytes(limits.size().toBytes())
+                .maxStaleness(limits.maxStaleness())
+                .shareResults()
+                .buildAtomic();
+        this.generationName = generationName;
+    }
+
+    Entries.Stored get(final String name) {
+        final CompletableFuture<Entries.Stored> both = getLater(name);
+        if (both.isDone() && !both.isCompletedExceptionally()) {
+            return both.join();
+        }
+        // It joins the running gets. Unlike their futures, it heeds interrupts.
+        final Map<String, KeyResult<AtomicValue>> results = copies.getAll(List.of(generationName, name));
+        return Entries.Stored.of(
+                Stream.of(generationName, name).map(results::get).toList());
+    }
+
+    CompletableFuture<Entries.Stored> getLater(final String name) {
+        return copies.async().get(generationName).thenCombine(copies.async().get(name), Entries.Stored::new);
+    }
+
+    void close() {
+        copies.close();
+    }
+}

@@ -1,0 +1,7 @@
+package io.quorate.cache;
+
+import java.time.Duration;
+import org.springframework.util.unit.DataSize;
+
+/** How large and how stale the local copies of a cache may get. */
+record LocalLimits(DataSize size, Duration maxStaleness) {}

@@ -1,0 +1,161 @@
+package io.quorate.cache;
+
+import io.quorate.error.QuorateException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The operations of a cache under one prefix. Every write has taken effect when it returns. Results are as {@link CacheValues} decodes them. */
+final class Region {
+    private static final int MAX_REPLACEMENTS = 100;
+
+    private final Entries entries;
+    private final CacheValues values;
+    private final CacheCounts counts;
+    private final SharedLoads loads;
+    private final Executor executor;
+    private final OpenMisses misses = new OpenMisses(System::nanoTime);
+    private final Outage outage = new Outage();
+
+    Region(
+            final Entries entries,
+            final CacheValues values,
+            final CacheCounts counts,
+            final SharedLoads loads,
+            final Executor executor) {
+        this.entries = entries;
+        this.values = values;
+        this.counts = counts;
+        this.loads = loads;
+        this.executor = executor;
+    }
+
+    Executor executor() {
+        return executor;
+    }
+
+    void endLocalHits() {
+        entries.endLocalHits();
+    }
+
+    @Nullable
+    Object get(final Object key) {
+        final Entries.Address address = entries.addressOf(key);
+        final Consumer<OpenMisses.Reading> onMiss = reading -> misses.addForThisThread(address.name(), reading);
+        try {
+            final Object local = hit(entries.localValue(address));
+            return local != null ? local : hitOrMiss(entries.get(address), onMiss);
+        } catch (final QuorateException e) {
+            noteFailure(address, e, onMiss);
+            throw e;
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the last stage passes every end on
+    CompletableFuture<Optional<Object>> getLater(final Object key) {
+        final Entries.Address address = entries.addressOf(key);
+        final OpenMisses.FutureCall call = new OpenMisses.FutureCall();
+        final Consumer<OpenMisses.Reading> onMiss = reading -> misses.addForFuture(address.name(), reading, call);
+        final CompletableFuture<Optional<Object>> result = new CompletableFuture<>();
+        entries.localValueLater(address, executor)
+                .thenApply(bytes -> bytes.map(this::hit))
+                .thenCompose(local -> local.isPresent()
+                        ? CompletableFuture.completedFuture(local)
+                        : entries.getLater(address, executor)
+                                .thenApply(found -> Optional.ofNullable(hitOrMiss(found, onMiss))))
+                .whenComplete((value, error) -> {
+                    if (error == null) {
+                        call.continueHere(() -> result.complete(value));
+                    } else {
+                        noteFailure(address, error, onMiss);
+                        result.completeExceptionally(error);
+                    }
+                });
+        return result;
+    }
+
+    private @Nullable Object hit(final byte @Nullable [] bytes) {
+        final Object value = values.decode(bytes);
+        if (value != null) {
+            counts.hits().increment();
+        }
+        return value;
+    }
+
+    private @Nullable Object hitOrMiss(final Entries.Found found, final Consumer<OpenMisses.Reading> onMiss) {
+        final Object value = hit(found.value());
+        if (value == null) {
+            counts.misses().increment();
+            if (found.generation() != null) {
+                onMiss.accept(new OpenMisses.Generation(found.generation()));
+            }
+        }
+        return value;
+    }
+
+    private void noteFailure(
+            final Entries.Address address, final Throwable error, final Consumer<OpenMisses.Reading> onMiss) {
+        final QuorateException timeout = Outage.timeoutIn(error);
+        if (timeout != null) {
+            onMiss.accept(OpenMisses.NoGeneration.TIMED_OUT);
+            outage.begin(timeout, () -> entries.read(address));
+        }
+    }
+
+    CompletableFuture<Object> getOrLoad(final Object key, final Caller caller) {
+        return new LoadingCall(entries, values, counts, loads, key, caller).start();
+    }
+
+    void put(final Object key, final @Nullable Object value) {
+        final Entries.Address address = entries.addressOf(key);
+        final OpenMisses.Reading ofMiss = misses.take(address.name());
+        if (ofMiss == OpenMisses.NoGeneration.TIMED_OUT) {
+            outage.failIfLasting();
+        }
+        final Entries.Content content;
+        try {
+            content = values.encode(key, value);
+        } catch (final RuntimeException e) {
+            entries.evict(address);
+            throw e;
+        }
+        counts.countPut(entries.put(
+                address,
+                ofMiss instanceof OpenMisses.Generation read ? read.version() : entries.generation(),
+                content));
+    }
+
+    /** Returns the present value, or null if there was none. */
+    @Nullable
+    Object putIfAbsent(final Object key, final @Nullable Object value) {
+        final Entries.Address address = entries.addressOf(key);
+        final Entries.Content content = values.encode(key, value);
+        for (int i = 0; i < MAX_REPLACEMENTS; i++) {
+            final Entries.Found found = entries.get(address);
+            final Object present = values.decode(found.value());
+            if (present != null) {
+                return present;
+            }
+            final CacheWrites.Replacement end = entries.replace(address, found, content);
+            if (end != CacheWrites.Replacement.CHANGED_MEANWHILE) {
+                counts.countPut(end == CacheWrites.Replacement.DONE);
+                return null;
+            }
+        }
+        counts.countPut(false);
+        return null;
+    }
+
+    void evict(final Object key) {
+        entries.evict(entries.addressOf(key));
+        counts.removals().increment();
+    }
+
+    void clear() {
+        entries.clear();
+        misses.forgetOfThisThread();
+        loads.noteClearByThisThread();
+    }
+}
