@@ -3,11 +3,11 @@ package io.quorate.springtests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.QuorateClient;
-import io.quorate.cache.QuorateCacheManager;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.server.RedisServers;
 import java.io.Serializable;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,9 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.cache.Cache;
-import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
@@ -46,26 +44,27 @@ class CacheSpeed {
                 Nodes nodes = new Nodes(folder);
                 QuorateClient client = QuorateClient.connect(nodes.url())) {
             connections.start();
-            final GenericApplicationContext context = new GenericApplicationContext();
-            AutoConfigurationPackages.register(context, getClass().getPackageName());
-            final Cache quorate = new QuorateCacheManager(client, context).getCache("rows");
+            final Cache quorate = Caches.remote(client, "rows");
+            final Cache local = Caches.local(client, "rows", Duration.ofSeconds(1));
             final Cache redis = RedisCacheManager.create(connections).getCache("rows");
             for (final Cache cache : List.of(redis, quorate)) {
                 IntStream.range(0, KEYS).parallel().forEach(i -> cache.put(i, new Row(i, "x".repeat(100))));
             }
             final List<Double> ratios = new ArrayList<>();
+            final List<Double> localRatios = new ArrayList<>();
             for (int round = -WARM_ROUNDS; round < ROUNDS; round++) {
                 final long ofRedis = hitsPerSecond(redis);
                 final long ofQuorate = hitsPerSecond(quorate);
-                System.out.printf("round %d: Redis %d, Quorate %d hits a second%n", round, ofRedis, ofQuorate);
+                final long ofLocal = hitsPerSecond(local);
+                System.out.printf(
+                        "round %d: Redis %d, remote %d, local %d hits a second%n", round, ofRedis, ofQuorate, ofLocal);
                 if (round >= 0) {
                     ratios.add((double) ofQuorate / ofRedis);
+                    localRatios.add((double) ofLocal / ofRedis);
                 }
             }
-            Collections.sort(ratios);
-            System.out.printf(
-                    "relative to Redis: %.2f (%.2f to %.2f)%n",
-                    ratios.get(ROUNDS / 2), ratios.get(0), ratios.get(ROUNDS - 1));
+            report("remote", ratios);
+            report("local", localRatios);
         } finally {
             connections.destroy();
         }
@@ -88,5 +87,12 @@ class CacheSpeed {
         }
         threads.shutdown();
         return total / SECONDS;
+    }
+
+    private static void report(final String kind, final List<Double> ratios) {
+        Collections.sort(ratios);
+        System.out.printf(
+                "%s hits relative to Redis: %.2f (%.2f to %.2f)%n",
+                kind, ratios.get(ROUNDS / 2), ratios.get(0), ratios.get(ROUNDS - 1));
     }
 }

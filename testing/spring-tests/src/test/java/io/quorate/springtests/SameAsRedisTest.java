@@ -65,7 +65,7 @@ class SameAsRedisTest {
         }
 
         /** From version 4 on, writes return before they have taken effect, unless this is asked for. */
-        private static RedisCacheWriter immediateWriter(final RedisConnectionFactory connections)
+        static RedisCacheWriter immediateWriter(final RedisConnectionFactory connections)
                 throws ReflectiveOperationException {
             final Method create = ReflectionUtils.findMethod(
                     RedisCacheWriter.class, "create", RedisConnectionFactory.class, Consumer.class);
