@@ -13,7 +13,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvisor;
 import org.springframework.core.PriorityOrdered;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -23,11 +22,9 @@ import org.springframework.util.function.SingletonSupplier;
  * would break the guarantee of evicts. So the result moves, and its caller still gets it only after the write.
  */
 final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
-    private static final boolean HAS_REACTOR =
-            ClassUtils.isPresent("reactor.core.publisher.Mono", AsyncResults.class.getClassLoader());
 
     /** Empty if the application has chosen another manager. */
-    private final SingletonSupplier<Optional<Executor>> executor;
+    private final SingletonSupplier<Optional<CacheThreads>> executor;
 
     AsyncResults(final ObjectProvider<QuorateCacheManager> managers) {
         this.executor = SingletonSupplier.of(() -> managers.stream().findFirst().map(QuorateCacheManager::executor));
@@ -58,7 +55,7 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
     private static boolean isAsync(final Class<?> type) {
         return type == CompletableFuture.class
                 || type == CompletionStage.class
-                || (HAS_REACTOR && ReactorResults.isPublisher(type));
+                || (CacheThreads.HAS_REACTOR && ReactorResults.isPublisher(type));
     }
 
     /** Gives a plain future, since one of the client's ties its continuations to the client's threads. */
@@ -82,16 +79,16 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
         return moved;
     }
 
-    private record MovingCall(MethodInvocation call, Executor executor) implements MethodInvocation {
+    private record MovingCall(MethodInvocation call, CacheThreads executor) implements MethodInvocation {
         @Override
         public @Nullable Object proceed() throws Throwable {
             final Object result = call.proceed();
             if (result instanceof CompletableFuture<?> stage) {
                 // A minimal stage refuses isDone.
                 final CompletableFuture<?> future = stage.toCompletableFuture();
-                return future.isDone() ? stage : moved(future, executor);
+                return future.isDone() ? stage : moved(future, executor::runWhereItMayBlock);
             }
-            return HAS_REACTOR ? ReactorResults.moved(result, executor) : result;
+            return CacheThreads.HAS_REACTOR ? ReactorResults.moved(result, executor) : result;
         }
 
         @Override

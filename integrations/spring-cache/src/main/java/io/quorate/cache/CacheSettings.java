@@ -58,7 +58,8 @@ record CacheSettings(
     }
 
     /** The properties of a single cache outrank the code, so that an operator can change them. */
-    QuorateCacheConfiguration applyTo(final String cache, final QuorateCacheConfiguration base) {
+    QuorateCacheConfiguration applyTo(final String cache, final QuorateCacheConfiguration ofCode) {
+        final QuorateCacheConfiguration base = ofCode.orPrefix(prefix);
         final QuorateCacheProperties.OneCache own = caches.get(cache);
         if (own == null) {
             return base;

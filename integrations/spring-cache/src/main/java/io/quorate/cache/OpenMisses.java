@@ -4,6 +4,7 @@ import io.quorate.version.Version;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -34,17 +35,22 @@ final class OpenMisses {
 
     /** A get with a future belongs to the thread that began it, and to the one that runs its continuations while it does so. */
     static final class FutureCall {
-        private final long beganOn = thisThread();
+        /** The manager's own threads serve all callers. */
+        private final long beganOn = CacheThreads.isCurrent() ? NO_THREAD : thisThread();
+
         private volatile long continuesOn = NO_THREAD;
 
         /** Only this thread's puts disregard the miss. One from elsewhere may be the end of a load that began before the clear. */
-        private long clearedOn = NO_THREAD;
+        private volatile long clearedOn = NO_THREAD;
 
         void continueHere(final Runnable continuations) {
             continuesOn = thisThread();
             try {
                 continuations.run();
             } finally {
+                if (clearedOn == continuesOn && continuesOn != beganOn) {
+                    clearedOn = NO_THREAD;
+                }
                 continuesOn = NO_THREAD;
             }
         }
@@ -103,8 +109,32 @@ final class OpenMisses {
                 .filter(miss -> miss.call().clearedOn != thread)
                 .map(FutureMiss::reading)
                 .reduce(NoGeneration.NO_MISS, (earlier, later) -> earlier instanceof Generation ? earlier : later);
-        removeNewest(name);
+        if (oldest != NoGeneration.NO_MISS) {
+            endOne(name, open, thread);
+        }
         return oldest;
+    }
+
+    /** Ends the newest miss that counts for this thread, and all that are overdue. Those of its generation take over its time. */
+    private void endOne(final String name, final Deque<FutureMiss> open, final long thread) {
+        final FutureMiss ended = open.stream()
+                .filter(miss -> miss.call().clearedOn != thread)
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+        final long nowNs = clockNs.getAsLong();
+        final List<FutureMiss> rest = open.stream()
+                .filter(miss -> miss.call() != ended.call())
+                .map(miss -> miss.reading().equals(ended.reading()) && ended.timeNs() - miss.timeNs() > 0
+                        ? new FutureMiss(miss.reading(), miss.call(), ended.timeNs())
+                        : miss)
+                .filter(miss -> nowNs - miss.timeNs() <= OVERLAP_NS)
+                .toList();
+        futureCount -= open.size() - rest.size();
+        open.clear();
+        open.addAll(rest);
+        if (open.isEmpty()) {
+            ofFutures.remove(name);
+        }
     }
 
     /** After its own clear, a thread can refill the cache. */

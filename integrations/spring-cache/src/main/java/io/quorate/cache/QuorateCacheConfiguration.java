@@ -24,6 +24,7 @@ public final class QuorateCacheConfiguration {
         BiFunction<Object, @Nullable Object, @Nullable Duration> ttlFunction = (key, value) -> null;
         boolean cachesNull = true;
         UnaryOperator<String> prefix = name -> "";
+        boolean hasOwnPrefix;
 
         @Nullable
         UnaryOperator<ValueSerializer> serializer;
@@ -47,6 +48,7 @@ public final class QuorateCacheConfiguration {
         copy.ttlFunction = settings.ttlFunction;
         copy.cachesNull = settings.cachesNull;
         copy.prefix = settings.prefix;
+        copy.hasOwnPrefix = settings.hasOwnPrefix;
         copy.serializer = settings.serializer;
         copy.converters = settings.converters;
         copy.maxLoadWait = settings.maxLoadWait;
@@ -122,7 +124,15 @@ public final class QuorateCacheConfiguration {
      */
     public QuorateCacheConfiguration computePrefixWith(final UnaryOperator<String> function) {
         Objects.requireNonNull(function, "function");
-        return with(copy -> copy.prefix = function);
+        return with(copy -> {
+            copy.prefix = function;
+            copy.hasOwnPrefix = true;
+        });
+    }
+
+    /** Without the prefix of the properties, applications would share caches in silence. */
+    QuorateCacheConfiguration orPrefix(final String prefix) {
+        return settings.hasOwnPrefix ? this : prefixCacheNameWith(prefix);
     }
 
     /**

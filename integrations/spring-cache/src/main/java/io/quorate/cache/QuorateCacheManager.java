@@ -7,9 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -33,14 +30,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 public final class QuorateCacheManager extends AbstractCacheManager implements DisposableBean {
     static final String SERIALIZER_BEAN = "quorateCacheSerializer";
 
-    /** Spring calls the blocking put in a future's continuation. */
-    private static final int THREADS = 32;
-
     private final QuorateClient client;
     private final ManagerOptions options;
     private final CacheWrites writes;
     private final ValueFormat format;
-    private final Executor executor;
+    private final CacheThreads executor;
     private final Map<String, QuorateCache> created = new ConcurrentHashMap<>();
     private final List<Consumer<QuorateCache>> observers = new CopyOnWriteArrayList<>();
 
@@ -60,17 +54,7 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
         this.options = options;
         this.writes = new CacheWrites(client.atomic());
         this.format = defaultFormat(context, options);
-        final ClassLoader loader = context.getClassLoader();
-        this.executor = new ForkJoinPool(
-                THREADS,
-                pool -> {
-                    final ForkJoinWorkerThread thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
-                    thread.setName("quorate-cache");
-                    thread.setContextClassLoader(loader);
-                    return thread;
-                },
-                null,
-                true);
+        this.executor = new CacheThreads(client, context.getClassLoader());
     }
 
     /**
@@ -157,7 +141,7 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
         created.values().forEach(QuorateCache::endLocalHits);
     }
 
-    Executor executor() {
+    CacheThreads executor() {
         return executor;
     }
 

@@ -201,7 +201,11 @@ public final class QuorateCacheManagerBuilder {
         final Map<String, QuorateCacheConfiguration> named = new LinkedHashMap<>();
         names.forEach(name -> named.put(name, configurationOf(name)));
         final ManagerOptions options = new ManagerOptions(
-                named, createsMissing ? defaults : null, isTransactionAware, hasMetrics, settings.allowedClasses());
+                named,
+                createsMissing ? defaults.orPrefix(settings.prefix()) : null,
+                isTransactionAware,
+                hasMetrics,
+                settings.allowedClasses());
         if (isTransactionAware) {
             final String option = CacheSettings.OWN + ".transaction-aware=true, or transactionAware(),";
             require(

@@ -6,9 +6,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How the values of a cache become bytes. */
@@ -55,11 +59,16 @@ sealed interface ValueFormat {
         /** Not by equals, which many values lack. One list is as good as another. */
         private static Object typesOf(final @Nullable Object value) {
             if (value instanceof Map<?, ?> map) {
-                return List.of(Map.class, typesOf(map.keySet()), typesOf(map.values()));
+                return List.of(
+                        value instanceof SortedMap ? SortedMap.class : Map.class,
+                        typesOf(map.keySet()),
+                        typesOf(map.values()));
             }
             if (value instanceof Collection<?> parts) {
                 return List.of(
-                        value instanceof Set ? Set.class : List.class,
+                        Stream.<Class<?>>of(SortedSet.class, Set.class, Queue.class)
+                                .filter(type -> type.isInstance(value))
+                                .toList(),
                         parts.stream().map(OfSessions::typesOf).collect(Collectors.toSet()));
             }
             return value == null ? Void.class : value.getClass();

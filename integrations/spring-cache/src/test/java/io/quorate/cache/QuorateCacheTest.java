@@ -314,6 +314,16 @@ class QuorateCacheTest {
     }
 
     @Test
+    void shouldKeepNoOldValueWhenALoadEndsAfterItsThreadHasRefilledTheCache() {
+        cache.retrieve("k").join();
+        cache.clear();
+        cache.put("k", "new");
+        CompletableFuture.runAsync(() -> cache.put("k", "old"), task -> new Thread(task).start())
+                .join();
+        assertNotEquals("old", other.get("k", String.class));
+    }
+
+    @Test
     void shouldForgetAFuturesMissWhenItsPutIsLongOverdue() {
         final AtomicLong clockNs = new AtomicLong();
         final OpenMisses misses = new OpenMisses(clockNs::get);

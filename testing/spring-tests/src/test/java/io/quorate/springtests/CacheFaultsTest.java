@@ -124,4 +124,18 @@ class CacheFaultsTest {
             awaitService.run();
         }
     }
+
+    @Test
+    @Order(3)
+    void shouldServeNoCopyBeyondTheBoundWhenThereIsNoQuorum() throws Exception {
+        try (QuorateClient client = connect("2s")) {
+            final Cache cache = Caches.local(client, "cut-off", STALENESS);
+            cache.put("k", "v");
+            Poll.until("a hit is local", () -> cache.retrieve("k").isDone());
+            nodes.processes.get(1).kill();
+            final long dueNs = System.nanoTime() + STALENESS.toNanos();
+            Poll.until("the bound has passed", () -> System.nanoTime() - dueNs > 0);
+            assertThrows(QuorateException.class, () -> cache.get("k"));
+        }
+    }
 }

@@ -2,10 +2,14 @@ package io.quorate.springtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.cache.QuorateCacheAutoConfiguration;
+import io.quorate.cache.QuorateCacheConfiguration;
+import io.quorate.cache.QuorateCacheManager;
+import io.quorate.cache.QuorateCacheManagerBuilder;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.inprocess.EmbeddedNode;
@@ -69,6 +73,11 @@ class CachedMethodsTest {
             return work;
         }
 
+        @CacheEvict(cacheNames = "prices", key = "'k'")
+        public Flux<String> evictFlux(final Flux<String> work) {
+            return work;
+        }
+
         @CachePut(cacheNames = "prices", key = "'flux'")
         public Flux<String> putFlux(final Flux<String> work) {
             return work;
@@ -82,6 +91,8 @@ class CachedMethodsTest {
                 .addFirst(new MapPropertySource(
                         "test",
                         Map.of(
+                                "spring.cache.quorate.key-prefix",
+                                "shop:",
                                 "spring.cache.quorate.transaction-aware",
                                 "true",
                                 "spring.cache.quorate.caches.prices.local-size",
@@ -141,6 +152,8 @@ class CachedMethodsTest {
         cluster.nodes().forEach(EmbeddedNode::pause);
         final CompletableFuture<?> both = CompletableFuture.allOf(
                 prices.evictAfter(client.async().put("a", "b")),
+                prices.evictMono(Mono.fromFuture(client.async().put("a", "c")).then())
+                        .toFuture(),
                 prices.putAfter(client.async().get("a").thenApply(result -> "new")));
         cluster.nodes().forEach(EmbeddedNode::resume);
         both.join();
@@ -155,6 +168,7 @@ class CachedMethodsTest {
         final List<CompletableFuture<?>> calls = List.of(
                 prices.evictMono(onLoop.then()).toFuture(),
                 prices.putMono(onLoop).toFuture(),
+                prices.evictFlux(onLoop.flux()).collectList().toFuture(),
                 prices.putFlux(onLoop.flux()).collectList().toFuture());
         assertEquals("new", onLoop.block(Duration.ofSeconds(30)));
         assertTrue(calls.stream().noneMatch(CompletableFuture::isDone));
@@ -163,5 +177,28 @@ class CachedMethodsTest {
         assertNull(cache.get("k"));
         assertEquals("new", cache.get("mono", String.class));
         assertEquals(List.of("new"), cache.get("flux").get());
+    }
+
+    @Test
+    void shouldStayOnItsThreadWhenThatMayBlock() {
+        final CompletableFuture<String> work = new CompletableFuture<>();
+        final CompletableFuture<Thread> ended = prices.evictAfter(work).thenApply(value -> Thread.currentThread());
+        work.complete("done");
+        assertSame(Thread.currentThread(), ended.getNow(null));
+        assertNull(cache.get("k"));
+    }
+
+    @Test
+    void shouldKeepThePrefixOfThePropertiesWhenTheCodeSetsNone() {
+        final QuorateCacheConfiguration plain = QuorateCacheConfiguration.defaultCacheConfig();
+        final QuorateCacheManagerBuilder builder =
+                QuorateCacheManager.builder(client, context).cacheDefaults(plain);
+        context.getBean(CacheManager.class).getCache("other").put("k", "v");
+        assertEquals("old", builder.build().getCache("prices").get("k", String.class));
+        assertEquals("v", builder.build().getCache("other").get("k", String.class));
+        assertNull(builder.cacheDefaults(plain.disableKeyPrefix())
+                .build()
+                .getCache("other")
+                .get("k"));
     }
 }

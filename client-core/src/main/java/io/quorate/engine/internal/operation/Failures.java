@@ -187,8 +187,7 @@ final class Failures {
         }
         final SpaceShare share = SpaceShare.of(facts.request().flags());
         if (isShareFull && share != null) {
-            return new OverloadedException(
-                    what + " found no space for " + share.users() + list(details.answers()), permanent);
+            return new OverloadedException(what + " found " + share.shortage() + list(details.answers()), permanent);
         }
         if (unsupported >= 0) {
             return new UnsupportedException(

@@ -31,8 +31,7 @@ final class ShareAdmission {
             final boolean decidesItself = share == SpaceShare.LIMITER && node.has(share.feature());
             if (!decidesItself && space != null && !share.hasSpace(space.usedBytes(), space.allowedBytes())) {
                 return new OverloadedException(
-                        node.name() + " has no space for " + share.users() + ": " + share.refusal(space),
-                        ErrorDetails.PERMANENT);
+                        node.name() + " has " + share.shortage() + ": " + share.refusal(space), ErrorDetails.PERMANENT);
             }
         }
         return null;

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Up to which part of its space a replica takes an atomic write. So a flood of one kind leaves room for those that matter more. */
 public enum SpaceShare {
-    CACHE(ReplicaRequest.FLAG_CACHE, NodeFeature.CACHE_WRITES, "caches"),
-    LIMITER(ReplicaRequest.FLAG_LIMITER, NodeFeature.LIMITER_WRITES, "rate limits");
+    CACHE(ReplicaRequest.FLAG_CACHE, NodeFeature.CACHE_WRITES, "no space for caches"),
+    LIMITER(ReplicaRequest.FLAG_LIMITER, NodeFeature.LIMITER_WRITES, "no space for rate limits");
 
     /** The flags of all shares. */
     public static final int FLAGS = ReplicaRequest.FLAG_CACHE | ReplicaRequest.FLAG_LIMITER;
@@ -20,12 +20,12 @@ public enum SpaceShare {
 
     private final int flag;
     private final NodeFeature feature;
-    private final String users;
+    private final String shortage;
 
-    SpaceShare(final int flag, final NodeFeature feature, final String users) {
+    SpaceShare(final int flag, final NodeFeature feature, final String shortage) {
         this.flag = flag;
         this.feature = feature;
-        this.users = users;
+        this.shortage = shortage;
     }
 
     /** From the flags of an atomic request. Null if it may use all space. */
@@ -44,9 +44,9 @@ public enum SpaceShare {
         return feature;
     }
 
-    /** What it is for, in a message. */
-    public String users() {
-        return users;
+    /** What a message calls it when it is used up. */
+    public String shortage() {
+        return shortage;
     }
 
     public boolean hasSpace(final long usedBytes, final long allowedBytes) {

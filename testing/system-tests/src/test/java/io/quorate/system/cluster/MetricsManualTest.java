@@ -150,8 +150,8 @@ class MetricsManualTest {
     /** What the comments of the counters say, by the help text of their metrics. */
     private static Map<String, String> counters() throws IOException {
         final Map<String, String> meanings = new TreeMap<>();
-        final Matcher comment =
-                Pattern.compile("/\\*\\* (.*) \\*/\\s+([A-Z_]+)[,\\n]").matcher(Files.readString(COUNTERS));
+        final Matcher comment = Pattern.compile("/\\*\\*[\\s*]+(.*?)(?:[\\s*]+@since.*)?\\s+\\*/\\s+([A-Z_]+)[,\\n]")
+                .matcher(Files.readString(COUNTERS));
         while (comment.find()) {
             meanings.put(
                     "The client's counter " + comment.group(2) + ".",
