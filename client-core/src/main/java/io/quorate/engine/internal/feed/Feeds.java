@@ -194,9 +194,11 @@ public final class Feeds implements FeedReceiver {
     /** Null unless its source still waits for it. */
     private @Nullable FeedQuestion claim(final long correlationId) {
         final FeedQuestion question = sent.remove(correlationId);
-        if (question == null
-                || question.source().open == null
-                || question.source().open.requestId() != correlationId) {
+        if (question == null) {
+            metrics.increment(Counter.STRAY_REPLIES);
+            return null;
+        }
+        if (question.source().open == null || question.source().open.requestId() != correlationId) {
             return null;
         }
         question.source().open = null;
