@@ -160,6 +160,16 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
+     * Tells whether the client needs the calling thread, as in a callback or a continuation. It refuses blocking calls there.
+     *
+     * @return false if a blocking call is allowed
+     * @since 0.7.0
+     */
+    public boolean needsCurrentThread() {
+        return calls.engine().onTransportThread();
+    }
+
+    /**
      * Returns typed values under a key prefix, in plain keys. {@link AtomicKeys#map} does the same for atomic keys.
      *
      * @param <V> the values

@@ -28,6 +28,7 @@ class ApiParityTest {
             "nodes",
             "replication",
             "ringHealth",
+            "needsCurrentThread",
             "watch",
             "watchHolder");
 

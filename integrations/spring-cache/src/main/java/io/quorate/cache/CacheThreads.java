@@ -1,7 +1,6 @@
 package io.quorate.cache;
 
 import io.quorate.QuorateClient;
-import io.quorate.call.internal.ClientAccess;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -33,7 +32,7 @@ final class CacheThreads implements Executor {
         };
         this.pool =
                 new ForkJoinPool(THREADS, factory, null, true, 0, MAX_THREADS, 1, full -> true, 1, TimeUnit.MINUTES);
-        this.isClientsThread = ClientAccess.callsOf(client).engine()::onTransportThread;
+        this.isClientsThread = client::needsCurrentThread;
     }
 
     static boolean isCurrent() {

@@ -71,6 +71,7 @@ class EveryMethodTest {
             "withExpiry",
             "withLeaseText",
             "asCache",
+            "needsCurrentThread",
             "watch",
             "watchHolder",
             "rateLimiter",
