@@ -28,11 +28,12 @@ import org.jspecify.annotations.Nullable;
  * One caller's wait for a lease. It writes the {@link LeaseQueue} once to join and once to leave. In between it only
  * reads, less often the more waiters are ahead, and so disturbs nobody. It claims a free lease when nobody is ahead.
  *
- * <p>Unless its client has seen waiters, it begins with a claim, and reads the queue beside the claim's prepare. So a lease
- * that nobody wants takes two round trips.
+ * <p>Unless its client has seen waiters, it begins with a claim, and reads the queue beside the claim's prepare. So a
+ * lease that nobody wants takes two round trips.
  *
- * <p>{@link LeasePace} says how often it reads, and a {@link ReleaseHint} ends the pause of the one that is next. Of one client's waiters, a {@link WaiterGroup}, only the first reads at all.
- * {@link WaiterStage} has its states. {@link Vacancy} says when it may pass dead waiters. It then removes them, and one that was only paused joins again.
+ * <p>{@link LeasePace} says how often it reads, and a {@link ReleaseHint} ends the pause of the one that is next. Of
+ * one client's waiters, a {@link WaiterGroup}, only the first reads at all. {@link WaiterStage} has its states.
+ * {@link Vacancy} says when it may pass dead waiters. It then removes them, and one that was only paused joins again.
  *
  * <p><b>Threads.</b> The public methods on any; the rest within the {@link Mailbox}.
  */
