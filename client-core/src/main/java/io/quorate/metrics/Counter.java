@@ -99,7 +99,7 @@ public enum Counter {
     RING_CHANGES,
     /** Replies and failures that reported a stale ring epoch. */
     STALE_EPOCHS,
-    /** Operations restarted on a newer ring, after a node refused them for a stale epoch. */
+    /** Operations restarted on a newer ring, after a refusal for a stale epoch, or failures at all replicas. */
     EPOCH_RESTARTS,
     /** Ring states rejected because they contradict the current ring, for example other members with the same epoch. */
     RING_CONFLICTS,

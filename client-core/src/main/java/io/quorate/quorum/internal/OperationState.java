@@ -337,6 +337,11 @@ public final class OperationState {
         return sender.awaitsRing();
     }
 
+    /** {@return whether the latest send to each replica has failed, and the operation may be tried elsewhere} */
+    public boolean hasFailedEverywhere() {
+        return sender.hasFailedEverywhere(n);
+    }
+
     /** {@return the state that a get found, or the one before a put} */
     public Held candidate() {
         return found.candidate;

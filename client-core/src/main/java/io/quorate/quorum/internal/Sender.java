@@ -55,6 +55,8 @@ final class Sender {
     private boolean applied;
     /** Whether a replica has refused for a stale epoch. */
     private boolean refusedForEpoch;
+    /** Replicas whose latest send has failed without a refusal. */
+    private int failedMask;
 
     /** Allocates what only sends at different times need. Returns false if there is no memory: they then share one check. */
     boolean tryExpand() {
@@ -85,6 +87,7 @@ final class Sender {
         silentMask = 0;
         quorums.clear();
         refusedForEpoch = false;
+        failedMask = 0;
     }
 
     void limits(final long newAttemptTimeoutNs, final int sendsPerReplica, final long baseNs, final long capNs) {
@@ -130,6 +133,11 @@ final class Sender {
         return refusedForEpoch && !stopped;
     }
 
+    boolean hasFailedEverywhere(final int n) {
+        // A replica that stamps a store itself must not get it twice.
+        return failedMask == (1 << n) - 1 && !stopped && (stampsItselfMask == 0 || !mayHaveApplied());
+    }
+
     boolean isOverdue() {
         return nowNs - deadlineNs >= 0;
     }
@@ -161,6 +169,7 @@ final class Sender {
         round.set(replica, Round.ASKED);
         round.addSends(replica, 1);
         silentMask &= ~(1 << replica);
+        failedMask &= ~(1 << replica);
         final boolean isCut = watch(replica, out)
                 && attempts.countOutstanding(replica) > MAX_AWAITED_SENDS
                 && round.sends(replica) < maxSends
@@ -248,6 +257,7 @@ final class Sender {
             refusedForEpoch = true;
             return;
         }
+        failedMask |= 1 << replica;
         if (fate == QuorumMachine.NOT_YET) {
             round.addSends(replica, -1);
             holdBack(round, replica);

@@ -100,6 +100,28 @@ class EpochRestartTest {
     }
 
     @Test
+    void shouldMoveToOtherMembersWhenNoFormerReplicaIsLeftToRefuse() {
+        rig.seeds("a:1", "b:1", "c:1", "d:1").start();
+        final Outcome outcome = rig.begin(QuorumEngine.GET, KEY, "", false, 60_000 * MS);
+        final RingState next = rig.state(2, "x:1", "y:1", "z:1");
+        tellAll(next);
+        rig.transport.setUp = peer -> peer.ring = next;
+        for (final FakePeer former : rig.replicas(KEY)) {
+            former.dial = FakePeer.Dial.IGNORE;
+            former.breakDown("stopped");
+        }
+
+        rig.env.advance(600 * MS);
+        rig.env.advance(300 * MS);
+
+        outcome.assertUndecided();
+        assertEquals(2, rig.engine().ringHealth().epoch());
+        assertEquals(1, rig.count(Counter.EPOCH_RESTARTS));
+        rig.replicas(KEY).subList(0, 2).forEach(peer -> peer.next().reply(absent()));
+        outcome.assertOk();
+    }
+
+    @Test
     void shouldFailWhenTheNewRingIsTooSmall() {
         rig.start();
         final List<FakePeer> before = rig.replicas(KEY);

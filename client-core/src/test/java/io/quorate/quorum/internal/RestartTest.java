@@ -54,6 +54,27 @@ class RestartTest {
         assertFalse(run.mayHaveAppliedAtDecision);
     }
 
+    @Test
+    void shouldStayWithItsReplicasWhenRetriesAreUnderWay() {
+        final MachineRun run = MachineRun.put(3, 2, T, ME).begin();
+        run.fail(0, QuorumMachine.NOT_YET).fail(1, QuorumMachine.NOT_YET);
+        assertFalse(run.op.hasFailedEverywhere());
+        run.fail(2, QuorumMachine.NOT_YET);
+        assertTrue(run.op.hasFailedEverywhere());
+
+        run.pass(MachineRun.TIMEOUT_NS / 4).undecided();
+
+        assertFalse(run.op.hasFailedEverywhere());
+    }
+
+    @Test
+    void shouldStayWithItsReplicasWhenOneMayHaveStampedThePut() {
+        final MachineRun run = MachineRun.put(3, 2, T, ME).stamping(0).begin();
+        run.fail(0, ReplicaListener.MAYBE_APPLIED);
+        run.fail(1, QuorumMachine.NOT_YET).fail(2, QuorumMachine.NOT_YET).undecided();
+        assertFalse(run.op.hasFailedEverywhere());
+    }
+
     // ---- get
 
     @Test

@@ -783,6 +783,15 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
     }
 
+    /** Members that were replaced and stopped cannot refuse a stale epoch, so their failures must do instead. */
+    private boolean isLeftBehind() {
+        if (!state.hasFailedEverywhere()) {
+            return false;
+        }
+        final Topology current = topology.get();
+        return current != null && current.ring().epoch() > request.ringEpoch();
+    }
+
     /** Restarts the operation on the newest ring, unless nothing has changed since it was refused. */
     private void moveToNewerRing() {
         final Topology current = topology.get();
@@ -793,7 +802,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         final byte[] key = request.copyOfKey();
         final int ringSlot = ring.slotOf(ring.hash(key, 0, key.length));
         if (!setup.canMove(operation, request, key, current, ringSlot)) {
-            state.abandon(Decision.REPLICAS, this);
+            if (state.awaitsRing()) {
+                state.abandon(Decision.REPLICAS, this);
+            }
             return;
         }
         metrics.increment(Counter.EPOCH_RESTARTS);
@@ -811,7 +822,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     /** The last step of every event. After it, the slot may belong to another thread. */
     void afterEvent() {
         try {
-            if (state.awaitsRing()) {
+            if (state.awaitsRing() || isLeftBehind()) {
                 readClock();
                 moveToNewerRing();
             }
