@@ -81,7 +81,9 @@ class RivalsIT {
         }
 
         assertTrue(allowed.get() >= 7_600 && allowed.get() <= 8_000, allowed::toString);
-        assertEquals(CLIENTS * 100, connect(nodes.client()).get("counter").number());
+        assertEquals(
+                CLIENTS * 100,
+                connect(NodeProcesses.client(nodes.target())).get("counter").number());
     }
 
     @ParameterizedTest
@@ -97,7 +99,7 @@ class RivalsIT {
         final AtomicLong count = new AtomicLong();
         final List<Future<?>> rivals = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            final AtomicKeys keys = connect(nodes.client());
+            final AtomicKeys keys = connect(NodeProcesses.client(nodes.target()));
             rivals.add(threads.submit(() -> {
                 for (; !isDone.get(); count.incrementAndGet()) {
                     keys.increment("counter", 1);
@@ -114,7 +116,9 @@ class RivalsIT {
         for (final Future<?> rival : rivals) {
             rival.get();
         }
-        assertEquals(count.get() + 500, connect(nodes.client()).get("counter").number());
+        assertEquals(
+                count.get() + 500,
+                connect(NodeProcesses.client(nodes.target())).get("counter").number());
     }
 
     private AtomicKeys connect(final QuorateClientBuilder builder) {
