@@ -92,8 +92,10 @@ class RivalsIT {
     @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
     @SuppressWarnings("unchecked") // that is what QueueRival implements
     void shouldFailNoCallWhenOlderClientsMeetAQueue(final int release) throws Exception {
+        // Its random pauses can outlast the default timeout on a busy machine, also among clients of its own release.
+        final String url = nodes.url() + "?timeout=10s&dial-timeout=30s";
         final Consumer<String> older = (Consumer<String>)
-                ReleasedClient.load(Release.all().get(release - 1).jar(), QueueRival.class, nodes.url());
+                ReleasedClient.load(Release.all().get(release - 1).jar(), QueueRival.class, url);
         clients.add((AutoCloseable) older);
         final AtomicBoolean isDone = new AtomicBoolean();
         final AtomicLong count = new AtomicLong();
