@@ -789,7 +789,15 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             return false;
         }
         final Topology current = topology.get();
-        return current != null && current.ring().epoch() > request.ringEpoch();
+        if (current == null || current.ring().epoch() <= request.ringEpoch()) {
+            return false;
+        }
+        for (int replica = 0; replica < replicaCount(); replica++) {
+            if (current.ring().indexOf(node(replica).name()) >= 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Restarts the operation on the newest ring, unless nothing has changed since it was refused. */
