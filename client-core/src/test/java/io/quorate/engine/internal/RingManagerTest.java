@@ -251,7 +251,10 @@ class RingManagerTest {
         rig.peer("a:1").breakDown("reset");
         refresh();
         assertMembers("c:1", "d:1");
-        assertHealthy();
+        assertTrue(rig.engine()
+                .ringHealth()
+                .problem()
+                .startsWith("too few members can be reached for a quorum of 2: d:1"));
     }
 
     // ---- older servers
@@ -565,11 +568,11 @@ class RingManagerTest {
             peer.breakDown("reset");
         });
         rig.env.advanceLate(5 * 60_000 * MS);
-        assertTrue(rig.engine().ringHealth().healthy());
+        assertTrue(rig.engine().ringHealth().problem().startsWith("too few members"));
         rig.env.advanceLate(1);
         final RingHealth health = rig.engine().ringHealth();
         assertFalse(health.healthy());
-        assertEquals("last confirmed 300 s ago, more than 300 s", health.problem());
+        assertTrue(health.problem().startsWith("last confirmed 300 s ago, more than 300 s; too few members"));
     }
 
     @Test

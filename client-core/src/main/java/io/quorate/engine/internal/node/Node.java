@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Node {
 
+    /** How long a dial of a member's own address may stay silent, after the member has answered at a seed. */
+    private static final long HEAD_START_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final EngineConfig.Timing timing;
     private final Env env;
     private final Transport transport;
@@ -77,6 +80,14 @@ public final class Node {
     private final AtomicLong refusedEpoch = new AtomicLong();
     private final AtomicBoolean isRingWanted = new AtomicBoolean();
     private final AtomicBoolean isRedialWanted = new AtomicBoolean();
+
+    /** Whether the member has answered at a seed that it has not been dialled at yet. */
+    private volatile boolean hasOffer;
+
+    private volatile long offerDueNs;
+
+    /** The ring states of the present connection that are being evaluated. Under this object's lock. */
+    private int adoptionCount;
 
     private volatile @Nullable String lastProblem = "not connected yet";
     /** Whether the first ring request on this connection has ended, and why it failed, if it did. */
@@ -169,7 +180,30 @@ public final class Node {
 
     /** Whether it is dialled at an address of the user's that is not the member's own. That may lead to any node next time. */
     public boolean isAtSeedAddress() {
-        return addresses.isSeed(descriptor.address());
+        return addresses.isIdentified() && !addresses.isOwn(descriptor.address());
+    }
+
+    /** The member has answered at a seed. That is dialled unless the present address leads to the member soon. */
+    public void offer(final String seed) {
+        if (!isServing() && addresses.offer(seed)) {
+            offerDueNs = env.nowNs() + Math.min(HEAD_START_NS, timing.dialTimeoutNs() / 4);
+            hasOffer = true;
+            env.wakeAt(env.nowNs());
+        }
+    }
+
+    /** Whether this member has ever proved its identity, at any address. */
+    public boolean wasReached() {
+        return addresses.hasArrived();
+    }
+
+    /** Whether it is dialled at its own address, which has never led to this cluster for certain. */
+    public boolean isAtUnprovenAddress() {
+        return !isAtSeedAddress() && !addresses.hasOwnWorked();
+    }
+
+    public boolean wasReachedAtOwnAddress() {
+        return addresses.hasOwnWorked();
     }
 
     public boolean isUnflushed(final int shard) {
@@ -259,10 +293,11 @@ public final class Node {
         probes.planSoon();
     }
 
-    /** The peer at the present address is trusted: the former one is not needed any more. */
-    public void arrived() {
+    /** The peer at the present address is trusted: the former one is not needed any more. It is certain if it has told the very history of the cluster. */
+    public void arrived(final boolean isCertain) {
         former = null;
-        addresses.arrivedAt(descriptor.address());
+        hasOffer = false;
+        addresses.arrivedAt(descriptor.address(), isCertain);
     }
 
     /** Whether it is connected to a peer that has proved to be this member. */
@@ -276,11 +311,15 @@ public final class Node {
 
     /** Whether it may take requests at any moment: it is being dialled and not known to be down, or it has yet to prove that it is this member. */
     public boolean mayTakeSoon() {
-        return connected ? !trust.isOpen() && !trust.isRefuted() : !dialFailed || isReconnecting;
+        return hasOffer || (connected ? !trust.isOpen() && !trust.isRefuted() : !dialFailed || isReconnecting);
     }
 
     /** Whether the node is known to be unreachable, or has answered the ring request. */
     public boolean isSettled() {
+        return !hasOffer && hasOutcome();
+    }
+
+    private boolean hasOutcome() {
         return connected ? ringAnswered : dialFailed;
     }
 
@@ -293,10 +332,12 @@ public final class Node {
                 probes.planSoon();
             } else {
                 trust.older();
+                addresses.arrivedAt(descriptor.address(), false);
             }
         }
         ringProblem = problem;
         ringAnswered = true;
+        wakeForOffer();
         if (problem == null && requests > 1) {
             askAtOnce();
         } else if (problem != null && requests > 0 && connected) {
@@ -410,6 +451,9 @@ public final class Node {
         if (isRingWanted.getAndSet(false) && connected) {
             rings.ask(this);
         }
+        if (hasOffer && !closed) {
+            takeOffer(nowNs);
+        }
         if (closed || !probes.takeDue(nowNs, connected)) {
             return;
         }
@@ -426,6 +470,27 @@ public final class Node {
         }
     }
 
+    private void wakeForOffer() {
+        if (hasOffer) {
+            env.wakeAt(env.nowNs());
+        }
+    }
+
+    private void takeOffer(final long nowNs) {
+        if (!hasOutcome() && offerDueNs - nowNs > 0) {
+            env.wakeAt(offerDueNs);
+            return;
+        }
+        final String seed = addresses.otherThan(descriptor.address(), rings.memberCount());
+        if (seed == null || addresses.isOwn(seed) || isServing()) {
+            hasOffer = false;
+        } else if (reroute(seed)) {
+            dialFailed = false;
+            hasOffer = false;
+            dial();
+        }
+    }
+
     /** Whether a peer at this address is not trusted, or a dial has failed. A lost connection alone counts as the first failure. */
     private boolean hasLedNowhere() {
         return connected ? ringAnswered && trust.problem() != null : !probes.isDialling() && probes.failures() > 1;
@@ -436,9 +501,9 @@ public final class Node {
         final boolean redials = isRedialWanted.getAndSet(false) && connected;
         final String other = addresses.otherThan(descriptor.address(), rings.memberCount());
         if (other != null) {
-            reroute(other, isAtSeedAddress());
+            reroute(other);
         } else if (redials) {
-            reroute(descriptor.address(), !isAtSeedAddress());
+            reroute(descriptor.address());
         }
     }
 
@@ -450,21 +515,28 @@ public final class Node {
         isRedialWanted.set(connected && trust.isForeign() && hasLedNowhere());
     }
 
-    private void reroute(final String other, final boolean toOwn) {
+    /** Returns false if the present peer is just proving its identity, or has done so. */
+    private boolean reroute(final String other) {
         final NodeDescriptor next = descriptor.withAddress(other);
         final Route before = route;
-        // As at the start, a certificate at the user's address has to name that address.
-        final Route opened = new Route(toOwn ? next : NodeDescriptor.of(other));
+        // As at the start, a certificate at the first seed has to name that address. Anywhere else it has to name the
+        // member.
+        final Route opened = new Route(addresses.isFirstSeed(other) ? NodeDescriptor.of(other) : next);
+        final boolean moves;
         synchronized (this) {
-            trust.suspend();
-            descriptor = next;
-            route = opened;
-            connected = false;
+            moves = adoptionCount == 0 && !isServing();
+            if (moves) {
+                trust.suspend();
+                descriptor = next;
+                route = opened;
+                connected = false;
+            }
         }
-        close(before);
+        close(moves ? before : opened);
         if (closed) {
             close(opened);
         }
+        return moves;
     }
 
     /** Records replies that have all taken the same time. */
@@ -624,6 +696,7 @@ public final class Node {
             rings.onUnfit(this, String.valueOf(detail));
         }
         failed(detail);
+        wakeForOffer();
         rings.onDisconnected(this);
     }
 
@@ -652,9 +725,30 @@ public final class Node {
             if (Correlation.isOfFeed(correlationId)) {
                 feeds.onReply(correlationId, reply);
             } else if (Correlation.isBackground(correlationId)) {
-                rings.onReply(Node.this, correlationId, reply);
+                onRingReply(correlationId, reply);
             } else {
                 replies.onReply(Node.this, correlationId, reply);
+            }
+        }
+
+        /** The peer of a replaced connection must not prove the identity of the next one. */
+        private void onRingReply(final long correlationId, final ReplicaReply reply) {
+            final boolean isCurrent;
+            synchronized (Node.this) {
+                isCurrent = this == route;
+                adoptionCount += isCurrent ? 1 : 0;
+            }
+            if (!isCurrent) {
+                rings.onFailure(Node.this, correlationId, CODE_CLOSED, "the connection was replaced");
+                return;
+            }
+            try {
+                rings.onReply(Node.this, correlationId, reply);
+            } finally {
+                synchronized (Node.this) {
+                    adoptionCount--;
+                }
+                wakeForOffer();
             }
         }
 

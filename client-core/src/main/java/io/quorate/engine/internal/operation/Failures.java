@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.operation;
 
+import io.quorate.engine.internal.node.Reach;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.ClockSkewException;
 import io.quorate.error.ErrorDetails;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the exception of a failed operation, with a message that explains what happened. */
@@ -223,7 +225,10 @@ final class Failures {
                 : " did not reach its quorum: ";
         return new QuorumNotMetException(
                 what + need + "needed " + state.needed() + " of " + facts.replicaCount() + " replicas, got "
-                        + state.got() + " (" + reason + ')' + after(facts) + list(details.answers()),
+                        + state.got() + " (" + reason + ')' + after(facts) + list(details.answers())
+                        + Reach.adviceOn(IntStream.range(0, facts.replicaCount())
+                                .mapToObj(facts::node)
+                                .toList()),
                 reason,
                 state.needed(),
                 state.got(),

@@ -47,8 +47,19 @@ public record ClockHealth(@Nullable String problem, List<String> warnings) {
         return new ClockHealth(
                 null,
                 lowerMedianMs > LIMIT_MS
-                        ? List.of(ofOwnClock(-lowerMedianMs, "its writes may fail, or lose to older ones"))
+                        ? List.of(ofOwnClock(-lowerMedianMs, "its writes may fail, or lose to older ones")
+                                + ". If the members' clocks are wrong, TTLs that begin now last that much longer"
+                                + " after their correction: see 'quorate atomic shorten-ttl --help'")
                         : ofMembers);
+    }
+
+    /** The warning that this machine is behind most members, or null. */
+    @Nullable
+    String ownWarning() {
+        return warnings.stream()
+                .filter(warning -> warning.startsWith(OWN_CLOCK))
+                .findFirst()
+                .orElse(null);
     }
 
     private static String ofOwnClock(final long offsetMs, final String effect) {

@@ -41,13 +41,18 @@ final class ClusterChoice {
     }
 
     /** Whether the node has checked its ring against the keys that it holds. */
-    private static boolean vouches(final RingState state) {
+    static boolean vouches(final RingState state) {
         return state.roster() == null
                 || (votes(state) && (includesSelf(state.nodes(), state) || includesSelf(state.former(), state)));
     }
 
     private static boolean includesSelf(final List<NodeDescriptor> members, final RingState state) {
         return members.stream().anyMatch(member -> member.name().equals(state.selfName()));
+    }
+
+    @Nullable
+    UUID history() {
+        return history;
     }
 
     boolean isConfirmed() {
@@ -75,7 +80,7 @@ final class ClusterChoice {
         return history != null && told != null && !history.equals(told);
     }
 
-    private boolean isOfSameHistory(final RingState state) {
+    boolean isOfSameHistory(final RingState state) {
         return history != null && history.equals(historyOf(state));
     }
 

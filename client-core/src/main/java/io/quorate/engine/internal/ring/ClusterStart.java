@@ -89,7 +89,7 @@ final class ClusterStart {
             return null;
         }
         if (found != null) {
-            return mustSettle(nowNs, found) || mayBeStray(nowNs, found, nodes) ? null : end(handler, null);
+            return mustSettle(nowNs, found, nodes) || mayBeStray(nowNs, found, nodes) ? null : end(handler, null);
         }
         if (config.start().inBackground()) {
             return null;
@@ -105,7 +105,7 @@ final class ClusterStart {
         return new End(told, error);
     }
 
-    private boolean mustSettle(final long nowNs, final Topology found) {
+    private boolean mustSettle(final long nowNs, final Topology found, final Collection<Node> nodes) {
         if (!settling) {
             settling = true;
             if (config.start().inBackground()) {
@@ -115,7 +115,7 @@ final class ClusterStart {
             settleAtNs = settledNs - deadlineNs < 0 ? settledNs : deadlineNs;
             env.wakeAt(settleAtNs);
         }
-        final int unsettled = unsettledMembers(found);
+        final int unsettled = unsettledMembers(found, nodes);
         final boolean keepsWaiting = deadlineNs - nowNs > 0 && (settleAtNs - nowNs > 0 || quorumMayMiss(unsettled));
         if (unsettled == 0 || !keepsWaiting) {
             return false;
@@ -139,11 +139,20 @@ final class ClusterStart {
         return node.isSettled() && (node.isConnected() || !config.start().inBackground());
     }
 
-    /** The number of members whose reachability is still unknown. */
-    private int unsettledMembers(final Topology topology) {
+    /** The number of members whose reachability is still unknown. A seed that has not answered yet may lead to one that seems down. */
+    private int unsettledMembers(final Topology topology, final Collection<Node> nodes) {
+        long openSeeds = nodes.stream()
+                .filter(node -> !topology.includes(node) && !node.isSettled())
+                .count();
         int count = 0;
         for (int i = 0; i < topology.ring().nodeCount(); i++) {
-            count += isSettled(topology.node(i)) ? 0 : 1;
+            final Node member = topology.node(i);
+            if (!isSettled(member)) {
+                count++;
+            } else if ((!member.isServing() || member.isAtUnprovenAddress()) && openSeeds > 0) {
+                count++;
+                openSeeds--;
+            }
         }
         return count;
     }

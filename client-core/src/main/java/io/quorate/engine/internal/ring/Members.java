@@ -102,6 +102,18 @@ final class Members {
         return added;
     }
 
+    /** Adds a node for each seed that nobody is dialled at, and returns the new nodes. A forwarded port may lead to another member by now. */
+    List<Node> addUnusedSeeds() {
+        final List<Node> added = seeds.stream()
+                .filter(seed -> !nodes.containsKey(seed)
+                        && nodes.values().stream()
+                                .noneMatch(node -> node.descriptor().address().equals(seed)))
+                .map(seed -> newNode.apply(NodeDescriptor.of(seed)))
+                .toList();
+        added.forEach(this::add);
+        return added;
+    }
+
     /**
      * Removes and returns the nodes from {@link #addMissingSeeds} that have not become members. They are not needed
      * once a member has answered.

@@ -5,6 +5,7 @@ import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.Reach;
 import io.quorate.engine.internal.node.StoreId;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
@@ -18,7 +19,9 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
 import io.quorate.ring.StoreRecord;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,10 @@ final class RingAdoption {
     private final CurrentReplication replication;
     private final ReplicationChoice settings;
     private final ClusterChoice choice = new ClusterChoice();
+    private final Map<String, RingState> seedAnswers = new LinkedHashMap<>();
+
+    /** Whether an address from the ring has ever led to its member. If not, those addresses may mean other machines here. */
+    private boolean isInsideNetwork;
 
     RingAdoption(
             final EngineConfig config,
@@ -91,6 +98,11 @@ final class RingAdoption {
             final StoreId store,
             final @Nullable RingSnapshot prepared,
             final List<Runnable> afterwards) {
+        if (isAtSeed(node)) {
+            seedAnswers.put(node.descriptor().address(), state);
+        } else if (!isInsideNetwork && (choice.isOfOtherHistory(state) || lacksKnownHistory(node, state))) {
+            return refuteNamesake(node, state, afterwards);
+        }
         if (takesSettingsOf(node, state)) {
             final String unfit = adoptSettings(state);
             if (unfit != null) {
@@ -98,6 +110,62 @@ final class RingAdoption {
             }
         }
         return state.legacy() ? adoptLegacy(afterwards) : adoptQuorate(node, state, store, prepared, afterwards);
+    }
+
+    /** A member of an older release has no history, but this member has shown it at a seed. */
+    private boolean lacksKnownHistory(final Node node, final RingState state) {
+        return !choice.isOfSameHistory(state)
+                && seedAnswers.values().stream()
+                        .anyMatch(told -> node.name().equals(told.selfName()) && choice.isOfSameHistory(told));
+    }
+
+    /** Tells the member that has answered at this node's seed where it can be reached. */
+    private void offerSeed(final Node node, final RingState state, final @Nullable Topology current) {
+        final Node named = members.named(state.selfName());
+        if (named == null
+                || named == node
+                || current == null
+                || !isAtSeed(node)
+                || (state.epoch() == current.ring().epoch() && !current.ring().hasMembersOf(state))) {
+            return;
+        }
+        if (!isInsideNetwork && named.isServing() && named.isAtUnprovenAddress() && choice.isOfSameHistory(state)) {
+            named.trust().refute("a server without this cluster's history answers at its address");
+            named.trust().clearStores();
+            named.askLater();
+        }
+        named.offer(node.descriptor().address());
+    }
+
+    private boolean isAtSeed(final Node node) {
+        return config.seeds().contains(node.descriptor().address());
+    }
+
+    /** Such a node has no say, even if all its members agree: the user has named another cluster. */
+    private String refuteNamesake(final Node node, final RingState state, final List<Runnable> afterwards) {
+        final String problem = "node " + node.name() + " belongs to another cluster: its history is "
+                + Objects.toString(ClusterChoice.historyOf(state), "unknown") + ", not " + choice.history()
+                + "; from outside the cluster's network, " + Reach.FORWARD + " in the URL";
+        node.trust().noteForeign(true);
+        node.trust().noteVote(null);
+        node.trust().refute(problem);
+        return contradiction(node, problem, afterwards);
+    }
+
+    boolean lacksForwardedMember() {
+        final Topology current = topology.get();
+        return current != null
+                && !isInsideNetwork
+                && members.all().stream().anyMatch(node -> current.includes(node) && !node.isServing());
+    }
+
+    FoundCluster found(final Topology current) {
+        return new FoundCluster(
+                current.ring(),
+                choice.history(),
+                config.seeds(),
+                new LinkedHashMap<>(seedAnswers),
+                members.all().stream().filter(this::isAtSeed).allMatch(Node::isSettled));
     }
 
     /** The first ring brings its settings. So does one that replaces it during the start: the first may be a stray node's. */
@@ -243,6 +311,7 @@ final class RingAdoption {
             final List<Runnable> afterwards) {
         final Topology current = topology.get();
         final boolean continues = current != null && choice.continues(state, current) && hasLostAllMembers(current);
+        offerSeed(node, state, current);
         final String wrong = RingClaims.contradiction(node, state, store, current, members, continues);
         if (wrong != null) {
             node.trust().refute(wrong);
@@ -303,7 +372,8 @@ final class RingAdoption {
                 node.trust().agreed(store, Members.toldOf(node.name(), node), members.latestStoreOf(node), epoch);
         if (problem == null) {
             members.trusted(store);
-            node.arrived();
+            node.arrived(choice.history() == null || choice.isOfSameHistory(state));
+            isInsideNetwork |= node.wasReachedAtOwnAddress();
         }
         return problem;
     }

@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.ring;
 
+import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.StartHandler;
@@ -47,6 +48,7 @@ public final class RingManager implements RingWatcher {
     private final ClientMetrics metrics;
     private final GuardedListener listener;
     private final CurrentTopology topology;
+    private final CurrentReplication replication;
     private final Function<NodeDescriptor, Node> newNode;
     private final RingTrust trust;
     private final ClusterStart start;
@@ -89,6 +91,7 @@ public final class RingManager implements RingWatcher {
         this.metrics = metrics;
         this.listener = listener;
         this.topology = topology;
+        this.replication = replication;
         this.newNode = descriptor -> newNode.apply(descriptor, this);
         this.trust = new RingTrust(env, metrics, listener);
         this.start = new ClusterStart(config, replication, env);
@@ -262,6 +265,8 @@ public final class RingManager implements RingWatcher {
             // All members that this client knows may have left meanwhile, and be down. The user's servers may know
             // others.
             toDial.addAll(members.addMissingSeeds());
+        } else if (adoption.lacksForwardedMember()) {
+            toDial.addAll(members.addUnusedSeeds());
         }
         members.all().forEach(Node::redialIfForeign);
     }
@@ -325,7 +330,14 @@ public final class RingManager implements RingWatcher {
         if (problem != null) {
             return new RingHealth(false, "not connected yet: " + problem, null, 0, 0, 0, 0, 0);
         }
-        return trust.health(topology.get(), env.nowNs());
+        final Replication own = replication.get();
+        return trust.health(topology.get(), Math.max(own.readQuorum(), own.writeQuorum()), env.nowNs());
+    }
+
+    /** Null while there is no ring. */
+    public synchronized @Nullable FoundCluster found() {
+        final Topology current = topology.get();
+        return current == null ? null : adoption.found(current);
     }
 
     public void close() {
@@ -407,6 +419,10 @@ public final class RingManager implements RingWatcher {
             }
         }
         afterwards.forEach(Runnable::run);
+        final Topology current = topology.get();
+        if (problem == null && current != null) {
+            trust.checkClocks(current);
+        }
         return problem;
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.ring;
 
 import io.quorate.engine.RingHealth;
+import io.quorate.engine.internal.node.Reach;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.metrics.ClientMetrics;
@@ -44,6 +45,8 @@ final class RingTrust {
 
     /** What operators should know of the whole cluster, or null. */
     private @Nullable String clusterWarning;
+
+    private boolean isClockBehind;
 
     RingTrust(final Env env, final ClientMetrics metrics, final GuardedListener listener) {
         this.env = env;
@@ -90,6 +93,20 @@ final class RingTrust {
         }
     }
 
+    /** Warns when this machine falls behind the members' clocks. No error would tell that TTLs may last too long. */
+    void checkClocks(final Topology topology) {
+        final String warning = ClockHealth.of(topology).ownWarning();
+        synchronized (this) {
+            if (isClockBehind == (warning != null)) {
+                return;
+            }
+            isClockBehind = warning != null;
+        }
+        if (warning != null) {
+            listener.onConfigurationWarning(warning);
+        }
+    }
+
     synchronized void confirmed(final long nowNs) {
         lastSuccessNs = nowNs;
         failuresInRow = 0;
@@ -124,7 +141,7 @@ final class RingTrust {
         problems.remove(node);
     }
 
-    synchronized RingHealth health(final @Nullable Topology topology, final long nowNs) {
+    synchronized RingHealth health(final @Nullable Topology topology, final int quorum, final long nowNs) {
         if (topology == null) {
             return new RingHealth(false, "no ring yet", null, 0, 0, 0, 0, failuresInRow);
         }
@@ -137,9 +154,17 @@ final class RingTrust {
             why = "last confirmed " + TimeUnit.NANOSECONDS.toSeconds(agoNs) + " s ago, more than "
                     + TimeUnit.NANOSECONDS.toSeconds(STALE_NS) + " s";
         }
+        final String unreached = Reach.problemOf(topology, quorum);
+        final boolean isCutOff = unreached != null && Reach.isCutOff(topology, quorum);
+        if (unreached != null && isCutOff) {
+            why = why == null || unreached.contains(why) ? unreached : why + "; " + unreached;
+        }
         final ClockHealth clocks = ClockHealth.of(topology);
         why = why == null ? clocks.problem() : why;
         final List<String> all = new ArrayList<>(warnings.values());
+        if (unreached != null && !isCutOff) {
+            all.add(unreached);
+        }
         all.addAll(clocks.warnings());
         all.addAll(SpaceWatch.warningsOf(topology));
         if (clusterWarning != null) {
