@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.store.InFlight;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingState;
@@ -160,6 +161,17 @@ public final class RecordImport {
     /** {@return whether the node has, or has had, records of atomic keys} */
     public boolean hasAtomicKeys() {
         return node.store().mayHaveAtomicKeys();
+    }
+
+    /**
+     * Tells whether a reset of the clock has begun, and has not ended.
+     *
+     * @return whether the reset must be repeated
+     * @since 0.7.0
+     */
+    public boolean hasOpenClockReset() {
+        final StoreHistory history = node.history();
+        return history != null && history.hasOpenClockReset();
     }
 
     /** {@return for how long the cluster remembers a deleted atomic key, in milliseconds} */

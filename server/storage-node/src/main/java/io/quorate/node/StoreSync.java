@@ -71,8 +71,8 @@ public final class StoreSync {
                 ClientQuorums.declaredWriteQuorum(options, config.placement().replicationFactor()));
         final ClusterIdentity identity = new ClusterIdentity(store.engine(), roster, history);
         final Peers peers = new Peers(network, roster, history, store.clocks(), env);
-        this.handler = new PeerRequestHandler(store, ring, roster, history, identity, env);
         this.machine = new SyncMachine(store, ring, options, roster, history, peers, identity, source);
+        this.handler = new PeerRequestHandler(store, ring, roster, history, identity, machine::prepareForSalvage, env);
         ring.revokeAcceptance();
         ring.onLaterRing(machine::onLaterRing);
         node.attach(new Attached());

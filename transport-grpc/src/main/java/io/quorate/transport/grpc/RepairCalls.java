@@ -1,6 +1,6 @@
 package io.quorate.transport.grpc;
 
-import io.grpc.ManagedChannel;
+import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.quorate.internal.net.PeerText;
@@ -15,7 +15,6 @@ import io.quorate.transport.grpc.internal.server.StoreMessages;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> One at a time; calls block. <b>Ownership.</b> The caller closes the transport, after this.
  */
 public final class RepairCalls implements AutoCloseable {
-    private final Supplier<ManagedChannel> dial;
-    private ManagedChannel channel;
+    private final OperatorChannel channel;
     private boolean hasAnswered;
 
     /**
@@ -35,8 +33,12 @@ public final class RepairCalls implements AutoCloseable {
      * @param node the node
      */
     public RepairCalls(final GrpcTransport transport, final NodeDescriptor node) {
-        this.dial = () -> transport.newChannel(node, false, () -> {});
-        this.channel = dial.get();
+        this.channel = new OperatorChannel(transport, node);
+    }
+
+    RepairCalls(final OperatorChannel verified) {
+        this.channel = verified;
+        this.hasAnswered = true;
     }
 
     /**
@@ -49,8 +51,10 @@ public final class RepairCalls implements AutoCloseable {
      */
     public RepairState ask(final @Nullable RepairScope begins, final Duration limit) throws IOException {
         try {
-            final RepairResponse state = ReplicaGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS)
+            final Deadline deadline = Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS);
+            channel.verify(deadline);
+            final RepairResponse state = ReplicaGrpc.newBlockingStub(channel.get())
+                    .withDeadline(deadline)
                     .repair(
                             begins == null
                                     ? RepairRequest.getDefaultInstance()
@@ -71,8 +75,7 @@ public final class RepairCalls implements AutoCloseable {
             if (hasAnswered && status.getCode() == Status.Code.UNAVAILABLE) {
                 // A repair may last longer than a node keeps a connection.
                 hasAnswered = false;
-                channel.shutdownNow();
-                channel = dial.get();
+                channel.redial();
                 return ask(begins, limit);
             }
             throw new IOException(
@@ -85,6 +88,6 @@ public final class RepairCalls implements AutoCloseable {
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        channel.close();
     }
 }

@@ -2,16 +2,12 @@ package io.quorate.transport.grpc;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Deadline;
-import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.quorate.internal.net.PeerText;
 import io.quorate.node.ClockResetStep;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RecordImport;
-import io.quorate.proto.kvstore.KVStoreGrpc;
-import io.quorate.proto.kvstore.RingStateRequest;
-import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.proto.v1.DescribeRequest;
 import io.quorate.proto.v1.DescribeResponse;
 import io.quorate.proto.v1.ImportRequest;
@@ -26,7 +22,6 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.transport.grpc.internal.client.channel.Causes;
 import io.quorate.transport.grpc.internal.server.RecordMessages;
-import io.quorate.transport.grpc.internal.wire.RingMessages;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -34,8 +29,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,9 +119,12 @@ public final class RestoreCalls implements AutoCloseable {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Page(List<PeerEntry> records, byte @Nullable [] next, UUID store, long ringEpoch) {}
 
-    private final Supplier<ManagedChannel> dial;
+    private interface Call<T> {
+        T apply(Deadline deadline) throws IOException;
+    }
+
+    private final OperatorChannel channel;
     private final Duration timeout;
-    private ManagedChannel channel;
     private boolean hasAnswered;
     private @Nullable UUID store;
 
@@ -140,9 +136,8 @@ public final class RestoreCalls implements AutoCloseable {
      * @param timeout the longest wait for each call, with its repetitions
      */
     public RestoreCalls(final GrpcTransport transport, final NodeDescriptor node, final Duration timeout) {
-        this.dial = () -> transport.newChannel(node, false, () -> {});
+        this.channel = new OperatorChannel(transport, node);
         this.timeout = timeout;
-        this.channel = dial.get();
     }
 
     /**
@@ -152,18 +147,34 @@ public final class RestoreCalls implements AutoCloseable {
      * @throws IOException if the node does not answer, or is no Quorate node
      */
     public RingState ring() throws IOException {
-        final RingStateResponse response =
-                call("it is no Quorate node", deadline -> KVStoreGrpc.newBlockingStub(channel)
-                        .withDeadline(deadline)
-                        .getRingState(RingStateRequest.getDefaultInstance()));
-        if (response.getRing().getFingerprint().isEmpty()) {
-            throw new IOException("it is no Quorate node, and cannot list its keys");
-        }
+        return call("it is no Quorate node", channel::ring);
+    }
+
+    /**
+     * Like {@link #ring}, but it neither reconnects nor waits for a node that is down.
+     *
+     * @return the ring
+     * @throws IOException if the node does not answer, or is no Quorate node
+     * @since 0.7.0
+     */
+    public RingState ringOnce() throws IOException {
         try {
-            return RingMessages.stateOf(response, false);
-        } catch (final IllegalArgumentException e) {
-            throw new IOException("its ring cannot be read: " + e.getMessage(), e);
+            final RingState ring = channel.ring(Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS));
+            hasAnswered = true;
+            return ring;
+        } catch (final StatusRuntimeException e) {
+            throw failure(e, "it is no Quorate node");
         }
+    }
+
+    /**
+     * Shares this connection, so that repairs reach the node that {@link #ring} has named.
+     *
+     * @return calls that are closed together with these
+     * @since 0.7.0
+     */
+    public RepairCalls repairs() {
+        return new RepairCalls(channel);
     }
 
     /**
@@ -180,7 +191,7 @@ public final class RestoreCalls implements AutoCloseable {
                 .setLimitCount(limitCount)
                 .setWantValues(true)
                 .build();
-        final ScanResponse page = call("it cannot list its keys", deadline -> ReplicaGrpc.newBlockingStub(channel)
+        final ScanResponse page = call("it cannot list its keys", deadline -> ReplicaGrpc.newBlockingStub(channel.get())
                 .withDeadline(deadline)
                 .scan(request));
         return new Page(
@@ -197,12 +208,7 @@ public final class RestoreCalls implements AutoCloseable {
      * @throws IOException if the node does not answer, or is of a release that cannot restore
      */
     public Description describe() throws IOException {
-        final DescribeResponse said = call(
-                "it is of a release that cannot restore: upgrade it", deadline -> RestoreGrpc.newBlockingStub(channel)
-                        .withDeadline(deadline)
-                        .describe(DescribeRequest.newBuilder()
-                                .setChecksAtomicKeys(true)
-                                .build()));
+        final DescribeResponse said = askDescription();
         try {
             return new Description(
                     sameStore(said.getNode()),
@@ -216,6 +222,43 @@ public final class RestoreCalls implements AutoCloseable {
         } catch (final IllegalArgumentException e) {
             throw new IOException("its history ID cannot be read", e);
         }
+    }
+
+    /**
+     * Asks whether a reset of the clock has begun at this node, and has not ended.
+     *
+     * @return true also if its release does not tell
+     * @throws IOException if the node does not answer
+     * @since 0.7.0
+     */
+    public boolean mayHaveOpenClockReset() throws IOException {
+        return !askDescription().getHasNoOpenClockReset();
+    }
+
+    /**
+     * Asks whether the node is of the first release, in which no key has a reserved name.
+     *
+     * @return whether it lacks the calls of a restore
+     * @throws IOException if the node does not answer
+     * @since 0.7.0
+     */
+    public boolean isOfFirstRelease() throws IOException {
+        try {
+            askDescription();
+            return false;
+        } catch (final IOException e) {
+            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    private DescribeResponse askDescription() throws IOException {
+        return call("it is of a release that cannot restore: upgrade it", deadline -> RestoreGrpc.newBlockingStub(
+                        channel.get())
+                .withDeadline(deadline)
+                .describe(DescribeRequest.newBuilder().setChecksAtomicKeys(true).build()));
     }
 
     /**
@@ -257,8 +300,9 @@ public final class RestoreCalls implements AutoCloseable {
                 .setFingerprint(fingerprintOf(ring))
                 .addAllEntries(records.stream().map(RecordMessages::of).toList())
                 .build();
-        final ImportResponse response = call(
-                "it is of a release that cannot restore: upgrade it", deadline -> RestoreGrpc.newBlockingStub(channel)
+        final ImportResponse response =
+                call("it is of a release that cannot restore: upgrade it", deadline -> RestoreGrpc.newBlockingStub(
+                                channel.get())
                         .withDeadline(deadline)
                         .importRecords(request));
         sameStore(response.getNode());
@@ -279,7 +323,7 @@ public final class RestoreCalls implements AutoCloseable {
                 .build();
         sameStore(call(
                         "it is of a release that cannot reset its clock: upgrade it",
-                        deadline -> RestoreGrpc.newBlockingStub(channel)
+                        deadline -> RestoreGrpc.newBlockingStub(channel.get())
                                 .withDeadline(deadline)
                                 .resetClock(request))
                 .getNode());
@@ -298,11 +342,12 @@ public final class RestoreCalls implements AutoCloseable {
         return answering;
     }
 
-    private <T> T call(final String ifUnknown, final Function<Deadline, T> call) throws IOException {
+    private <T> T call(final String ifUnknown, final Call<T> call) throws IOException {
         final Deadline deadline = Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS);
         StatusRuntimeException earlier = null;
         for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
             try {
+                channel.verify(deadline);
                 final T answer = call.apply(deadline);
                 hasAnswered = true;
                 return answer;
@@ -315,8 +360,7 @@ public final class RestoreCalls implements AutoCloseable {
                 earlier = e;
                 pause(pauseMs);
                 if (code == Status.Code.UNAVAILABLE) {
-                    channel.shutdownNow();
-                    channel = dial.get();
+                    channel.redial();
                 }
             }
         }
@@ -351,6 +395,6 @@ public final class RestoreCalls implements AutoCloseable {
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        channel.close();
     }
 }

@@ -47,6 +47,7 @@ final class JoinSource {
                 roster,
                 history,
                 new ClusterIdentity(engine, roster, history),
+                () -> true,
                 env);
     }
 

@@ -12,6 +12,7 @@ import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.RepairScope;
 import io.quorate.node.StoreOrigin;
+import io.quorate.node.SyncOptions;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Envelope;
 import io.quorate.quorum.internal.atomic.Lineage;
@@ -36,11 +37,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each rule of the purge of dead atomic keys, on nodes that never repair by themselves. {@link AtomicBug} names their bugs. */
 @ExtendWith(QuietLogs.class)
 final class PurgeScriptsTest {
     private static final byte[] KEY = {'k'};
+    private static final byte[] RARE = {'r'};
     private static final byte[] NONE = {};
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
@@ -355,6 +359,80 @@ final class PurgeScriptsTest {
         runSeconds(30);
 
         assertEquals(ReplicaReply.ABSENT, stateOf(2));
+    }
+
+    /** Node 0 is a copy from before the purge of the key. Only it and node 1 have another key. Node 1 is a later copy, and node 2 the latest. */
+    private void startOnSnapshots() {
+        start(3);
+        final TestRequest value = putForEver(0, 1, 2);
+        put(RARE, AtomicStates.NEVER, 0, 1);
+        final SimulatedFacts oldest = node(0).facts.copy();
+        letDie(1, 2);
+        awaitPurge();
+        final SimulatedFacts later = node(1).facts.copy();
+        node(1).start(graceMs);
+        runSeconds(5);
+
+        node(0).facts = oldest;
+        node(0).plant(value);
+        node(1).facts = later;
+        nodes.forEach(node -> node.start(graceMs));
+        runSeconds(30);
+        assertNotNull(node(0).node.notReady());
+    }
+
+    private void acceptLoss(final int number) {
+        node(number).options =
+                new SyncOptions(0, SimulatedNode.DEFAULT_OPTIONS.bytesPerSecond(), TimeUnit.MILLISECONDS.toNanos(20));
+        node(number).start(graceMs);
+    }
+
+    private int rareStateOf(final int number) {
+        return node(number)
+                .ask(TestRequest.of(ReplicaRequest.READ_PAIR, RARE, NONE, Version.NONE))
+                .previous();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "0, 60", "1, 60", "2, 3"})
+    void shouldKeepAKeyDeletedWhenSnapshotsAreMerged(final int first, final int secondsBetween) {
+        startOnSnapshots();
+
+        for (int i = 0; i < 3; i++) {
+            acceptLoss((first + i) % 3);
+            runSeconds(secondsBetween);
+        }
+        runSeconds(60);
+
+        for (int number = 0; number < 3; number++) {
+            repair(number);
+            assertEquals(ReplicaReply.ABSENT, stateOf(number));
+            assertEquals(ReplicaReply.VALUE, rareStateOf(number));
+        }
+    }
+
+    @Test
+    void shouldKeepEveryValueWhenOnlyOneLaterSnapshotLacksIt() {
+        startOnSnapshots();
+        node(1).isUp = false;
+
+        acceptLoss(0);
+        runSeconds(60);
+
+        assertEquals(ReplicaReply.VALUE, rareStateOf(0));
+        assertEquals(ReplicaReply.VALUE, stateOf(0), "the copies cannot tell it from the other key");
+    }
+
+    @Test
+    void shouldKeepTheLastCopyWhenAnotherMemberIsEmpty() {
+        startOnSnapshots();
+        node(1).isUp = false;
+        nodes.set(1, new ScriptedNode(world, node(1).name, nodes));
+
+        acceptLoss(1);
+        runSeconds(60);
+
+        assertEquals(ReplicaReply.VALUE, rareStateOf(1));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.quorate.node.StorageNode;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.StoreSync;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.testkit.ForwardingEngine;
@@ -32,6 +33,7 @@ final class ScriptedNode {
     StorageNode node;
     SimulatedFacts facts = new SimulatedFacts();
     final MemoryEngine keys;
+    SyncOptions options = SimulatedNode.DEFAULT_OPTIONS;
     boolean isUp;
     boolean stallsNextWrite;
     boolean stallsNextReadOfPromise;
@@ -67,12 +69,7 @@ final class ScriptedNode {
         node = new StorageNode(NodeConfig.of(name, members).withTombstoneGraceMs(graceMs), new Engine(), env);
         node.setAtomicHorizonMs(HORIZON_MS);
         isUp = true;
-        new StoreSync(
-                        node,
-                        new Network(),
-                        SimulatedNode.DEFAULT_OPTIONS.withUpkeep(SyncOptions.NEVER, SyncOptions.NEVER),
-                        env)
-                .start();
+        new StoreSync(node, new Network(), options.withUpkeep(SyncOptions.NEVER, SyncOptions.NEVER), env).start();
     }
 
     /** Returns how many writes and answers had been held up. */
@@ -179,7 +176,13 @@ final class ScriptedNode {
                     callback.onFailure("is down");
                     return;
                 }
-                final PeerAnswer answer = other.answering.apply(other.node.answer(call));
+                final PeerAnswer answer;
+                try {
+                    answer = other.answering.apply(other.node.answer(call));
+                } catch (final SalvageDeferredException e) {
+                    callback.onFailure(e.getMessage());
+                    return;
+                }
                 if (stallsAnswer.test(call)) {
                     stalled.add(() -> callback.onAnswer(answer));
                 } else {

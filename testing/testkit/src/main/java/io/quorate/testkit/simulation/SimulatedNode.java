@@ -12,6 +12,7 @@ import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.StoreSync;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
@@ -244,10 +245,14 @@ final class SimulatedNode {
         return new SimulatedEnv(world, name(), process, clock, new SeededRandom(number));
     }
 
-    /** Answers a peer; null if the node is down, or a foreign node has its address. */
+    /** Answers a peer; null if the node is down or defers the call, or a foreign node has its address. */
     @Nullable
     PeerAnswer answer(final PeerCall call) {
-        return up && foreignNode == null ? node.answer(call) : null;
+        try {
+            return up && foreignNode == null ? node.answer(call) : null;
+        } catch (final SalvageDeferredException e) {
+            return null;
+        }
     }
 
     /** For a planted bug: returns all entries in the call's range. */

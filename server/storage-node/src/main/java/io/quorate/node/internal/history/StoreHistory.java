@@ -214,6 +214,15 @@ public final class StoreHistory {
         return history.clockReset() > ownReset;
     }
 
+    public synchronized boolean hasOpenClockReset() {
+        return ownReset > history.clockReset();
+    }
+
+    /** The store has seen every accept up to this ballot that it has acknowledged, even if it is an old copy. 0 if it has never voted. */
+    public synchronized long floorAtVote() {
+        return floorAtVote;
+    }
+
     /** Records that the store may vote after a reset of the clock. */
     public synchronized void joinClockReset(final long number) {
         if (number > ownReset) {

@@ -1,6 +1,7 @@
 package io.quorate.node.internal.peer;
 
 import io.quorate.node.ClusterHistory;
+import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.PurgeStep;
@@ -35,6 +36,9 @@ public sealed interface PeerRequest {
         }
         if (call.keys().isEmpty()) {
             return new Handshake(call.votes());
+        }
+        if (call.salvages() && !call.forgets()) {
+            return new LookUpInCopy(call.keys());
         }
         return call.forgets()
                 ? new PurgeTombstones(call.ringEpoch(), call.keys())
@@ -128,6 +132,25 @@ public sealed interface PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
             return aboutKeys(from, epoch, records, false, history, step);
+        }
+    }
+
+    /**
+     * Like {@link LookUp}, but also for a store without a vote.
+     *
+     * @param keys the keys
+     */
+    record LookUpInCopy(List<PeerEntry> keys) implements PeerRequest {
+
+        /** The ballot up to which the peer holds every accept that it has acknowledged, or its successor. Older releases leave the field at 0. */
+        public static long floorIn(final PeerAnswer answer) {
+            return answer.equalParts();
+        }
+
+        @Override
+        public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
+            return new PeerCall(
+                    from, false, false, 0, new byte[0], new byte[0], 0, List.copyOf(keys), false, null, true, history);
         }
     }
 

@@ -24,6 +24,7 @@ import io.quorate.ring.StoreRecord;
 import io.quorate.time.Env;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,7 @@ public final class PeerRequestHandler {
     private final StoreRoster roster;
     private final StoreHistory history;
     private final ClusterIdentity identity;
+    private final BooleanSupplier isFitForSalvage;
 
     public PeerRequestHandler(
             final LocalStore store,
@@ -52,7 +54,9 @@ public final class PeerRequestHandler {
             final StoreRoster roster,
             final StoreHistory history,
             final ClusterIdentity identity,
+            final BooleanSupplier isFitForSalvage,
             final Env env) {
+        this.isFitForSalvage = isFitForSalvage;
         this.store = store;
         this.nodeRing = nodeRing;
         this.matcher = new DigestMatcher(store, env);
@@ -77,6 +81,12 @@ public final class PeerRequestHandler {
         final boolean knowsAsker = !isForeign && known != null && known.isSameStore(from);
         final boolean isTrusted =
                 call.salvages() ? maySalvage(call.history()) : standing == Standing.VOTES && knowsAsker;
+        if (isTrusted
+                && call.salvages()
+                && !(request instanceof PeerRequest.LookUpInCopy)
+                && !isFitForSalvage.getAsBoolean()) {
+            throw new SalvageDeferredException();
+        }
         // In an older ring, this node may still acknowledge writes that the caller would miss.
         final boolean isSameEpoch = call.ringEpoch() == 0 || call.ringEpoch() == served.epoch;
         final Result result = isTrusted && isSameEpoch ? serve(request) : Result.REFUSED;
@@ -162,6 +172,11 @@ public final class PeerRequestHandler {
         }
         if (request instanceof PeerRequest.LookUp lookUp) {
             return isPulling() ? Result.REFUSED : lookUp(lookUp.keys());
+        }
+        if (request instanceof PeerRequest.LookUpInCopy lookUp) {
+            // Before the keys: a join that ends in between raises it.
+            final long floor = history.floorAtVote();
+            return new Result(true, lookUp(lookUp.keys()).page(), floor);
         }
         if (request instanceof PeerRequest.PurgeTombstones purge) {
             return isPulling() ? Result.REFUSED : purge(purge.tombstones());

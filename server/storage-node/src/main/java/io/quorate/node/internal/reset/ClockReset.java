@@ -49,6 +49,7 @@ public final class ClockReset {
     private final List<? extends Member> members;
     private final LongSupplier wallClock;
     private final long number;
+    private final long lastNumber;
 
     /** The members are in the order of the ring's nodes. {@code lastNumber} is that of the latest reset that any of them knows. */
     public ClockReset(
@@ -60,12 +61,20 @@ public final class ClockReset {
         this.members = members;
         this.wallClock = wallClock;
         // By the clock, so that it also differs from a reset that was given up.
-        this.number = Math.max(lastNumber + 1, wallClock.getAsLong());
+        this.number = Math.max(lastNumber + 2, wallClock.getAsLong());
+        this.lastNumber = lastNumber;
     }
 
     /** The times of the records from the future, in milliseconds since 1970. Each replica counts. */
     public LongSummaryStatistics survey() throws IOException {
         return pass(LIMIT_MS, (member, future, nowMs) -> {});
+    }
+
+    /** Leaves a trace before {@link #run}, so that a later command knows of a reset that has ended early. Its number is never committed. */
+    public void announce() throws IOException {
+        for (final Member member : members) {
+            member.apply(new ClockResetStep(Kind.JOIN, lastNumber + 1, wallClock.getAsLong(), List.of()));
+        }
     }
 
     public void run() throws IOException {

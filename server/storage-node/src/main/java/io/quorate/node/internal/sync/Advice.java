@@ -23,7 +23,8 @@ final class Advice {
     private static final String OLD_COPY =
             "its data folder is out of date, like a volume snapshot, and too few members have a later one."
                     + " If the latest folders still exist, start the nodes on them. If only such copies are left, restart all nodes with"
-                    + " --accept-loss: they merge the copies in place. Then remove the option. Writes and deletes since the oldest copy may be undone";
+                    + " --accept-loss: they merge the copies in place. Then remove the option. Writes and deletes since the oldest copy may be undone."
+                    + " So may an earlier delete that one member had missed: start all nodes together, and see docs/mistakes.md";
     private static final String BEFORE_CLOCK_RESET =
             "its data folder is from before 'quorate cluster reset-clock', so its versions may hide later writes."
                     + " If the other members vote, start it on an empty folder. Otherwise restart all nodes with --accept-loss, and repeat that command";

@@ -23,6 +23,7 @@ import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.peer.Handshakes;
 import io.quorate.node.internal.peer.PeerAnswers;
 import io.quorate.node.internal.peer.Peers;
+import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.store.LocalStore;
@@ -76,6 +77,7 @@ public final class SyncMachine {
     private final Handshakes handshakes;
     private final StoreJoin join;
     private final Salvage salvage;
+    private final PurgedValues purgedValues;
     private final Upkeep upkeep;
     private final WaitTimer timer;
     private final WaitReport report;
@@ -122,6 +124,7 @@ public final class SyncMachine {
         this.handshakes = new Handshakes(peers, roster, history, identity, ring, answers, events);
         this.join = new StoreJoin(store, peers, roster, answers, ring, options, events);
         this.salvage = new Salvage(store, peers, options.bytesPerSecond(), events);
+        this.purgedValues = new PurgedValues(store, peers, history, ring, this::advance);
         this.upkeep = new Upkeep(store, nodeRing, roster, history, ring, peers, options);
         this.timer = new WaitTimer(peers, options, this::advance);
         this.report = new WaitReport(roster, peers);
@@ -153,6 +156,19 @@ public final class SyncMachine {
                 peers.askForClocks(ring.others());
             }
         });
+    }
+
+    /** Whether this store's records may be merged with other copies. If not, it first removes the values that were deleted since. */
+    public boolean prepareForSalvage() {
+        if (!purgedValues.isDue()) {
+            return true;
+        }
+        peers.after(0, () -> {
+            if (state != CLOSED && (answers.areComplete() || timer.hasWaitedForAnswers())) {
+                purgedValues.search(answers.all(), nodeRing.state());
+            }
+        });
+        return false;
     }
 
     /** The node serves a later ring. */
@@ -452,12 +468,12 @@ public final class SyncMachine {
         if (join.isComplete()) {
             return afterPull();
         }
-        return isLossAccepted() ? to(SALVAGING) : stay();
+        return isLossAccepted() && prepareForSalvage() ? to(SALVAGING) : stay();
     }
 
     private Step stepSalvaging() {
-        if (!timer.hasWaitedForLoss()) {
-            // A peer has failed, which restarted the wait. It may be back soon.
+        if (!timer.hasWaitedForLoss() || purgedValues.isDue()) {
+            // A peer has failed, which restarted the wait, and may be back soon. Or a further one has answered.
             return to(PULLING);
         }
         return salvage.pullNext(answers.all(), join::missing) ? stay() : afterPull();
@@ -632,6 +648,7 @@ public final class SyncMachine {
 
         @Override
         public void onAnswer() {
+            purgedValues.onAnswers(answers.all());
             advance();
         }
 
@@ -651,6 +668,16 @@ public final class SyncMachine {
 
         @Override
         public void onFailure(final String member, final String problem) {
+            if (state == SALVAGING && SalvageDeferredException.isCauseOf(problem)) {
+                // The peer stays among the answers: it may have the last copies of keys.
+                peers.after(RETRY_NS, () -> {
+                    if (state == SALVAGING) {
+                        salvage.stop();
+                        advance();
+                    }
+                });
+                return;
+            }
             if (state == DISCARDING) {
                 // Stop counting on this source, so that another one can take its place.
                 join.pullAgain(member);
@@ -663,6 +690,7 @@ public final class SyncMachine {
         join.stop();
         salvage.stop();
         stopDiscarding();
+        purgedValues.stop();
         upkeep.stop();
     }
 

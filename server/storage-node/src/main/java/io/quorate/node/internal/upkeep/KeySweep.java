@@ -45,6 +45,10 @@ public final class KeySweep {
         /** The epoch that members must serve to be asked, or 0 for any. */
         long epochOfMembers();
 
+        default PeerRequest questionFor(final List<PeerEntry> keys) {
+            return new PeerRequest.LookUp(epochOfMembers(), keys);
+        }
+
         /** Whether a record may be dropped if the peers confirm it. */
         boolean isCandidate(PeerEntry own);
 
@@ -63,7 +67,7 @@ public final class KeySweep {
             return true;
         }
 
-        /** All peers have confirmed these keys. Returns whether to drop them. */
+        /** All peers have confirmed these keys. Returns whether to drop those that it leaves in the list. */
         default boolean onConfirmed(final List<PeerEntry> keys, final int slot) {
             return true;
         }
@@ -178,7 +182,7 @@ public final class KeySweep {
         final String member = members.next();
         peers.call(
                 member,
-                new PeerRequest.LookUp(rules.epochOfMembers(), List.copyOf(keys)),
+                rules.questionFor(List.copyOf(keys)),
                 answer -> {
                     if (isStopped) {
                         return;

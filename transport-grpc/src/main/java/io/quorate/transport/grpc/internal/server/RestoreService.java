@@ -49,6 +49,7 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
                 .setAtomicPurgedUpTo(atomicPurgedUpTo)
                 .setHasAtomicKeys(records.hasAtomicKeys())
                 .setClockReset(origin.clockReset())
+                .setHasNoOpenClockReset(!records.hasOpenClockReset())
                 .setMaxKeyBytes(config.maxKeyBytes())
                 .setMaxValueBytes(config.maxValueBytes())
                 .build());

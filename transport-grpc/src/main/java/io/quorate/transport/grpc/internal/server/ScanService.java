@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.proto.v1.ScanEntry;
 import io.quorate.proto.v1.ScanRequest;
 import io.quorate.proto.v1.ScanResponse;
@@ -72,6 +73,9 @@ public final class ScanService implements AutoCloseable {
         final ScanResponse page;
         try {
             page = page(request);
+        } catch (final SalvageDeferredException e) {
+            fail(observer, ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, String.valueOf(e.getMessage()));
+            return;
         } catch (final Throwable e) {
             // Catch everything, for example out of memory for the page, because the caller is waiting.
             fail(observer, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the scan failed: " + e);
