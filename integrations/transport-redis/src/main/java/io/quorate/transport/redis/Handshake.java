@@ -47,7 +47,10 @@ final class Handshake {
     void begin(final RedisInfo info) {
         final Marker marker = witness.marker();
         final NoVote own = NoVote.of(marker, info);
-        if (own != null) {
+        if (transport.witnesses().haveNamesakeAt(address, marker)) {
+            witness.dismiss(NoVote.because(
+                    "it belongs to another cluster (" + marker.cluster() + ") than the forwarded ports"));
+        } else if (own != null) {
             witness.dismiss(own);
         } else if (marker.isVouchedFor(witness.process())) {
             checkKeyPrefix(Step.MARK, marker.facts());

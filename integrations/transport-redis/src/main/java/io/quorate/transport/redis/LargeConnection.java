@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LargeConnection implements RedisListener {
     private final Consumer<RedisListener> dial;
+    private final long process;
     private final AtomicBoolean wanted = new AtomicBoolean();
     private volatile @Nullable RedisConnection connection;
     private @Nullable Runnable afterwards;
@@ -26,8 +27,9 @@ final class LargeConnection implements RedisListener {
      *
      * @param dial connects, and tells the listener
      */
-    LargeConnection(final Consumer<RedisListener> dial) {
+    LargeConnection(final Consumer<RedisListener> dial, final long process) {
         this.dial = dial;
+        this.process = process;
     }
 
     /** The connection for a large command; null while there is none. */
@@ -58,7 +60,8 @@ final class LargeConnection implements RedisListener {
 
     @Override
     public void onConnected(final RedisConnection made, final RedisInfo info) {
-        if (over) {
+        // A load balancer may lead to another server.
+        if (over || ServerChecks.process(info) != process) {
             made.close();
         } else {
             connection = made;

@@ -18,6 +18,7 @@ final class Operator implements AutoCloseable {
     private final RedisTransportOptions options;
     private final @Nullable RedisTls tls;
     private final RedisThreads threads;
+    private Forwarding forwarding = Forwarding.NONE;
 
     Operator(final RedisTransportOptions options) {
         this.options = options;
@@ -26,12 +27,16 @@ final class Operator implements AutoCloseable {
         this.threads = new RedisThreads("quorate-operator", 1);
     }
 
+    void use(final Forwarding found) {
+        forwarding = found;
+    }
+
     /** Begins to connect. */
     OperatorLink dial(final NodeDescriptor node) {
         final OperatorLink link = new OperatorLink(node, options.dialTimeoutNs());
         final RedisLimits limits = new RedisLimits(options.dialTimeoutNs(), TIMEOUT_NS, 1, MAX_REPLY_BYTES);
         try {
-            threads.dial(RedisTransport.server(node.address(), options, tls), limits, link);
+            threads.dial(RedisTransport.server(forwarding.routeTo(node.address()), options, tls), limits, link);
         } catch (final IllegalArgumentException e) {
             link.onClosed(RedisFailure.UNUSABLE, String.valueOf(e.getMessage()));
         }

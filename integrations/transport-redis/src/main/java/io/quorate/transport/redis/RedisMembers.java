@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -73,25 +75,71 @@ public final class RedisMembers {
      */
     public void change(final Collection<NodeDescriptor> seeds, final Change change, final Consumer<String> progress)
             throws IOException, InterruptedException {
-        final RingState before;
-        final List<NodeDescriptor> members;
-        final long epoch;
+        change(seeds, change, Map.of(), (ring, members) -> true, progress);
+    }
+
+    /**
+     * Like {@link #change(Collection, Change, Consumer)}, but it also moves members to other zones, and asks before it changes anything.
+     *
+     * @param seeds some members, or a forwarded port of each
+     * @param change what to change
+     * @param zones the new zones of some members
+     * @param approval gets the present ring and the new members, and returns whether to go on
+     * @param progress gets lines for people
+     * @throws IOException as {@link RedisRing#write} does
+     * @throws InterruptedException if the thread is interrupted
+     * @since 0.7.0
+     */
+    public void change(
+            final Collection<NodeDescriptor> seeds,
+            final Change change,
+            final Map<NodeDescriptor, String> zones,
+            final BiPredicate<RingState, List<NodeDescriptor>> approval,
+            final Consumer<String> progress)
+            throws IOException, InterruptedException {
         try (Operator operator = new Operator(options)) {
             final Marker newest = newestOf(operator, seeds);
-            before = newest.requireRing();
+            final RingState before = newest.requireRing();
             checkNames(operator, newest, change, progress);
-            members = membersAfter(newest, change);
-            epoch = epochFor(
+            final List<NodeDescriptor> members = rezoned(membersAfter(newest, change), zones);
+            final long epoch = epochFor(
                     members, newest, Survey.of(operator, before.nodes()).markers(), change.isResumed());
+            if (approval.test(before, members)) {
+                write(operator, before, members, epoch, change.skipped(), progress);
+            }
         }
+    }
+
+    private static List<NodeDescriptor> rezoned(
+            final List<NodeDescriptor> members, final Map<NodeDescriptor, String> zones) {
+        final List<NodeDescriptor> after = new ArrayList<>(members);
+        zones.forEach((named, zone) -> {
+            if (!isAmong(members, named)) {
+                throw new IllegalArgumentException(
+                        named.name() + " is not a member, so it cannot get a zone: 'quorate ring' lists the members");
+            }
+            after.replaceAll(member -> isAmong(List.of(named), member) ? member.withZone(zone) : member);
+        });
+        return after;
+    }
+
+    private void write(
+            final Operator operator,
+            final RingState before,
+            final List<NodeDescriptor> members,
+            final long epoch,
+            final List<NodeDescriptor> skipped,
+            final Consumer<String> progress)
+            throws IOException, InterruptedException {
         final RingFingerprint settings = RingFingerprint.parse(Objects.requireNonNull(before.fingerprintText()));
         final RedisRing ring = new RedisRing(members, placementOf(settings), settings.linearizablePuts(), epoch, env);
         if (epoch > before.epoch()) {
             progress.accept("moving the keys; operations wait or time out until that is done");
         }
         ring.write(
+                        operator,
                         members.stream()
-                                .filter(member -> !isAmong(change.skipped(), member))
+                                .filter(member -> !isAmong(skipped, member))
                                 .toList(),
                         durability,
                         options,
@@ -105,15 +153,13 @@ public final class RedisMembers {
     private static Marker newestOf(final Operator operator, final Collection<NodeDescriptor> seeds)
             throws IOException, InterruptedException {
         final Survey survey = Survey.of(operator, seeds);
-        final List<NodeDescriptor> voters = survey.servers().stream()
-                .filter(RingChange::hasVoted)
-                .map(Server::node)
-                .toList();
+        final List<Server> voters =
+                survey.servers().stream().filter(RingChange::hasVoted).toList();
         if (voters.isEmpty()) {
             throw new IOException(
                     "none of the servers answers as a member: name one that has its data " + survey.problems());
         }
-        return Survey.newest(operator, voters);
+        return Survey.newest(operator, seeds, new Survey(voters, survey.problems()));
     }
 
     /** After a success the operator may wipe a server. So a member under another spelling must not pass for one that has left already. */

@@ -2,6 +2,7 @@ package io.quorate.transport.redis;
 
 import io.quorate.engine.Replication;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaReply;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,13 +71,14 @@ public final class RedisNames {
             }
             final Facts facts = Survey.facts(voters);
             final int replicas = Placement.replicaCount(ring);
-            final int needed = ring.nodes().size() - replicas + sourcesNeeded(replicas, facts);
-            requireQuorum(voters.size(), needed, problems);
+            final int needed = sourcesNeeded(replicas, facts);
+            final RingSnapshot placed = RingSnapshot.build(ring.nodes(), replication.ring(), ring.epoch());
+            Placement.requireSettings(ring, replication.ring());
+            requireQuorum(placed, voters, needed, problems);
             // Of no server, so this only checks a prefix that is recorded. A wrong one is no lack of a quorum.
             Survey.keyPrefix(facts, List.of(), options, env);
-            int usable = voters.size();
-            for (int next = 0, scanned = 0; scanned < needed; next++) {
-                final Server server = voters.get(next);
+            for (int scanned = 0; !cover(placed, voters.subList(0, scanned), needed); ) {
+                final Server server = voters.get(scanned);
                 try {
                     final String prefix = Survey.keyPrefix(facts, List.of(server), options, env);
                     scanOne(server, prefix.getBytes(StandardCharsets.US_ASCII), visitor);
@@ -85,17 +88,31 @@ public final class RedisNames {
                     scanned++;
                 } catch (final IOException e) {
                     problems.add(String.valueOf(e.getMessage()));
-                    requireQuorum(--usable, needed, problems);
+                    voters.remove(server);
+                    requireQuorum(placed, voters, needed, problems);
                 }
             }
         }
     }
 
-    private static void requireQuorum(final int usable, final int needed, final List<String> problems)
+    /** Whether every key has so many replicas among these servers. With zones, that may hold without a whole zone. */
+    private static boolean cover(final RingSnapshot ring, final List<Server> servers, final int needed) {
+        final int[] indices = servers.stream()
+                .mapToInt(server -> ring.indexOf(server.node().name()))
+                .toArray();
+        return IntStream.range(0, ring.tokenCount())
+                .allMatch(slot -> IntStream.of(indices)
+                                .filter(index -> ring.rankOf(slot, index) >= 0)
+                                .count()
+                        >= needed);
+    }
+
+    private static void requireQuorum(
+            final RingSnapshot ring, final List<Server> usable, final int needed, final List<String> problems)
             throws IOException {
-        if (usable < needed) {
-            throw new IOException(
-                    "there is no quorum: " + needed + " members must be read (" + String.join("; ", problems) + ")");
+        if (!cover(ring, usable, needed)) {
+            throw new IOException("there is no quorum: " + needed + " members must be read for each key ("
+                    + String.join("; ", problems) + ")");
         }
     }
 

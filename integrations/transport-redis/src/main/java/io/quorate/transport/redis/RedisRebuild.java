@@ -127,7 +127,12 @@ public final class RedisRebuild {
             final Consumer<String> progress)
             throws IOException, InterruptedException {
         try (Operator operator = new Operator(options)) {
-            final Plan plan = plan(operator, Survey.newest(operator, seeds), moved, progress);
+            // A member's new address is no forwarded port.
+            final List<NodeDescriptor> unmoved = seeds.stream()
+                    .filter(seed -> !moved.containsValue(seed.address()))
+                    .toList();
+            final Plan plan =
+                    plan(operator, Survey.newest(operator, unmoved, Survey.of(operator, seeds)), moved, progress);
             if (!acceptLoss) {
                 RingChange.requireFinished(plan.ring, plan.voters);
             }
@@ -160,6 +165,16 @@ public final class RedisRebuild {
             final List<Server> witnesses = Stream.concat(plan.voters.stream(), plan.complete.stream())
                     .filter(server -> server.atomicVote().isComplete())
                     .toList();
+            if (acceptLoss
+                    && plan.members().stream()
+                                    .map(server -> server.marker().ledger().floor())
+                                    .distinct()
+                                    .count()
+                            > 1) {
+                // Nothing proves that a server without its identity is complete, so the absence of a key says nothing.
+                progress.accept(
+                        "a server has missed a sweep: if it has atomic keys that were deleted since, or while it was down, they come back. Delete revoked tokens and sessions again");
+            }
             fence(plan, facts);
             final Placement placed = new Placement(plan.ring, placement, prefix);
             DeadRecords.catchUp(

@@ -236,8 +236,8 @@ final class RedisReplica implements ReplicaConnection {
 
         private void beginHandshake(
                 final RedisConnection connection, final RedisInfo info, final Marker marker, final long wallMs) {
-            final Witness witness =
-                    new Witness(transport, connection, info, marker, why -> refuse(connection, info, why));
+            final Witness witness = new Witness(
+                    transport, node.address(), connection, info, marker, why -> refuse(connection, info, why));
             handshakeWitness = witness;
             final long probedNs = System.nanoTime();
             final Consumer<String> admitted = keyPrefix -> {
@@ -246,7 +246,7 @@ final class RedisReplica implements ReplicaConnection {
                         ServerChecks.warning(marker.requireStore(), info),
                         new Session(
                                 connection,
-                                new LargeConnection(dialBeside(connection)),
+                                new LargeConnection(dialBeside(connection), witness.process()),
                                 transport.options(),
                                 witness,
                                 keyPrefix,

@@ -117,36 +117,46 @@ public final class RedisRing {
             final Env env)
             throws IOException, InterruptedException {
         try (Operator operator = new Operator(options)) {
-            final List<Server> given = new ArrayList<>();
-            for (final OperatorLink link : servers.stream().map(operator::dial).toList()) {
-                final Server server = new Server(link);
-                server.refuseIf(unfit(server.info(), linearizablePuts, durability));
-                server.refuseIf(conflict(server));
-                given.add(server);
-            }
-            final List<Server> fresh =
-                    given.stream().filter(server -> isNew(server.marker())).toList();
-            final List<Server> known = new ArrayList<>(given);
-            if (!fresh.isEmpty()) {
-                known.addAll(otherMembers(operator, servers));
-            }
-            Survey.requireOneCluster(known);
-            for (final Server server : given) {
-                server.refuseIf(lostVote(server, given, known));
-            }
-            final Facts facts = facts(known, options, env);
-            final String prefix = Facts.keyPrefix(facts, options);
-            requireNoRecords(fresh, known, prefix, env);
-            final RingChange change = RingChange.survey(operator, state, given);
-            final AtomicMove atomic = AtomicMove.plan(change);
-            final PlainMove plain = PlainMove.plan(change, facts);
-            requirePrefix(plain.sources().isEmpty() ? atomic.sources() : plain.sources(), prefix, env);
-            warnOfLateBootstrap(change);
-            for (final Server server : fresh) {
-                server.claim(StoreId.draw(server.info(), durability, env), state, facts);
-            }
-            return move(plain, atomic, change, new Placement(state, placement, prefix));
+            return write(operator, servers, durability, options, env);
         }
+    }
+
+    List<String> write(
+            final Operator operator,
+            final Collection<NodeDescriptor> servers,
+            final RedisDurability durability,
+            final RedisTransportOptions options,
+            final Env env)
+            throws IOException, InterruptedException {
+        final List<Server> given = new ArrayList<>();
+        for (final OperatorLink link : servers.stream().map(operator::dial).toList()) {
+            final Server server = new Server(link);
+            server.refuseIf(unfit(server.info(), linearizablePuts, durability));
+            server.refuseIf(conflict(server));
+            given.add(server);
+        }
+        final List<Server> fresh =
+                given.stream().filter(server -> isNew(server.marker())).toList();
+        final List<Server> known = new ArrayList<>(given);
+        if (!fresh.isEmpty()) {
+            known.addAll(otherMembers(operator, servers));
+        }
+        Survey.requireOneCluster(known);
+        for (final Server server : given) {
+            server.refuseIf(lostVote(server, given, known));
+        }
+        final Facts facts = facts(known, options, env);
+        final String prefix = Facts.keyPrefix(facts, options);
+        requireNoRecords(fresh, known, prefix, env);
+        final RingChange change = RingChange.survey(operator, state, given);
+        final AtomicMove atomic = AtomicMove.plan(change);
+        final PlainMove plain = PlainMove.plan(change, facts);
+        requirePrefix(plain.sources().isEmpty() ? atomic.sources() : plain.sources(), prefix, env);
+        warnOfLateBootstrap(change);
+        for (final Server server : fresh) {
+            server.claim(StoreId.draw(server.info(), durability, env), state, facts);
+        }
+        return move(plain, atomic, change, new Placement(state, placement, prefix));
     }
 
     /** Not an error, because programs may bootstrap at any epoch. */

@@ -3,6 +3,7 @@ package io.quorate.transport.redis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.redis.Inquiry.Answer;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,10 +37,27 @@ final class RestartCheck {
         this.dialled = dialled;
         this.marker = marker;
         this.process = process;
-        this.answers = answers;
+        this.answers = withoutNamesakes(dialled, marker, answers);
         this.others = otherMembers(marker);
-        this.ofOthers =
-                others.stream().filter(answers::containsKey).map(answers::get).toList();
+        this.ofOthers = others.stream()
+                .filter(this.answers::containsKey)
+                .map(this.answers::get)
+                .toList();
+    }
+
+    /** If no address of the ring leads to this cluster, the client is outside its network. Whoever answers there then has no say. */
+    private static Map<String, Answer> withoutNamesakes(
+            final String dialled, final Marker marker, final Map<String, Answer> answers) {
+        final List<String> homes =
+                marker.members().stream().map(NodeDescriptor::address).toList();
+        final Map<String, Answer> counted = new HashMap<>(answers);
+        if (!homes.contains(dialled)
+                && homes.stream()
+                        .map(answers::get)
+                        .noneMatch(answer -> answer != null && marker.believes(answer.marker()))) {
+            homes.forEach(counted::remove);
+        }
+        return counted;
     }
 
     /** The other members; the server's own address in its ring; and what else the client dials, which may be tunnels to members. */

@@ -38,9 +38,15 @@ record Survey(List<Server> servers, List<String> problems) {
     /** The marker with the newest ring of the cluster to which these servers belong. */
     static Marker newest(final Operator operator, final Collection<NodeDescriptor> seeds)
             throws IOException, InterruptedException {
-        final Survey first = of(operator, seeds);
+        return newest(operator, seeds, of(operator, seeds));
+    }
+
+    /** The same, by those of the seeds that count. From then on, the operator dials members at the seeds that lead to them. */
+    static Marker newest(final Operator operator, final Collection<NodeDescriptor> seeds, final Survey first)
+            throws IOException, InterruptedException {
         requireOneCluster(first.servers);
         Marker newest = first.withRing().max(BY_EPOCH).orElseThrow(first::noRing);
+        operator.use(Forwarding.find(operator, seeds, first.servers, newest));
         // A server that was down may know an old ring, but also members that know a newer one.
         while (true) {
             final Marker known = newest;

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Witness {
     private final Witnesses all;
     private final RedisConnection connection;
+    private final String address;
     private final long process;
     private final Overdraft overdraft;
     private final long timeoutNs;
@@ -36,12 +37,14 @@ final class Witness {
      */
     Witness(
             final RedisTransport transport,
+            final String address,
             final RedisConnection connection,
             final RedisInfo info,
             final Marker marker,
             final Consumer<String> refuse) {
         this.all = transport.witnesses();
         this.timeoutNs = transport.options().dialTimeoutNs();
+        this.address = address;
         this.connection = connection;
         this.process = ServerChecks.process(info);
         this.overdraft = Overdraft.of(info);
@@ -51,6 +54,11 @@ final class Witness {
 
     Marker marker() {
         return marker;
+    }
+
+    /** Whether it was dialled at an address that its ring does not have. */
+    boolean isForwarded() {
+        return marker.members().stream().noneMatch(member -> member.address().equals(address));
     }
 
     Overdraft overdraft() {

@@ -28,6 +28,16 @@ final class Witnesses {
         present.remove(witness);
     }
 
+    /** Whether a server of another cluster has an address of a ring that this client reaches only through forwarded ports. It gets no mark. */
+    boolean haveNamesakeAt(final String address, final Marker marker) {
+        return !present.isEmpty()
+                && present.stream()
+                        .allMatch(witness -> witness.isForwarded()
+                                && witness.marker().isForeignTo(marker)
+                                && witness.marker().members().stream()
+                                        .anyMatch(member -> member.address().equals(address)));
+    }
+
     List<Marker> markers() {
         return present.stream().map(Witness::marker).toList();
     }

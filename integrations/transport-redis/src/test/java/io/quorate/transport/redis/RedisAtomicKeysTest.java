@@ -29,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -367,6 +368,21 @@ class RedisAtomicKeysTest {
 
         assertEquals(ReplicaReply.ABSENT, link(C).ask(readPair(KEY)).previous());
         assertEquals(1, records(C));
+    }
+
+    @Test
+    void shouldWarnOfSweptValuesWhenAllServersAreRestoredFromCopies() throws Exception {
+        found(3);
+        link(C).ask(accept(KEY, oldBallot(1), AtomicStates.NEVER));
+        link(A).ask(accept(KEY, oldBallot(2), nowMs - 1));
+        final Path old = cluster.copyOf(cluster.folder(C));
+        sweep();
+        cluster.restartOn(C, old);
+        for (final int server : List.of(A, B, C)) {
+            cluster.run(server, "DEL", Script.ID_KEY);
+        }
+
+        Deployment.assertSays("while it was down, they come back", cluster.rebuild(Deployment.USUAL, Map.of(), true));
     }
 
     @Test
