@@ -1,5 +1,8 @@
 package io.quorate.load.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.quorate.load.cli.program.Logging;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -7,14 +10,29 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs the command line inside the test's own JVM. */
 public final class Cli {
 
     /** What a command said and how it ended. */
     public record Result(int exitCode, String out, String err) {
+
+        /** Asserts the exit code, and that either stream has a match of the pattern. */
+        public Result expect(final int code, final String pattern) {
+            assertEquals(code, exitCode, this::toString);
+            assertTrue(
+                    Pattern.compile(pattern, Pattern.DOTALL).matcher(out + err).find(),
+                    () -> "no " + pattern + " in " + this);
+            return this;
+        }
 
         @Override
         public String toString() {
@@ -23,6 +41,15 @@ public final class Cli {
     }
 
     private Cli() {}
+
+    /** The names of all commands that match, such as "cluster add". */
+    public static Set<String> commands(final Predicate<CommandSpec> filter) {
+        return CommandSections.commands(Quorate.commandLine()).stream()
+                .map(CommandLine::getCommandSpec)
+                .filter(filter)
+                .map(spec -> spec.qualifiedName().replace("quorate ", ""))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
 
     public static Result run(final String... args) {
         return run(line -> {}, args);

@@ -11,6 +11,7 @@ import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Schedule;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Target;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
@@ -85,6 +86,11 @@ public final class GeneratorCeiling {
      * @throws CancellationException if it was stopped
      */
     public Ceiling measure() {
+        return measureIfServed().orElseThrow();
+    }
+
+    /** The same; empty if no operation succeeds. */
+    public Optional<Ceiling> measureIfServed() {
         double most = 0;
         double rate = FIRST_RATE;
         double share = 1;
@@ -97,7 +103,7 @@ public final class GeneratorCeiling {
                 rate *= 2;
             }
         }
-        return atHalf(most);
+        return most == 0 ? Optional.empty() : Optional.of(atHalf(most));
     }
 
     /** Stops a running measurement. */

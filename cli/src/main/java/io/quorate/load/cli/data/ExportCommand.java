@@ -83,6 +83,13 @@ public final class ExportCommand extends ListingCommand {
         final Path hashKeyFile = spec.findOption("--hash-key-file").getValue();
         final Instant now = Instant.now();
         final byte[] prefix = prefix();
+        final String word = new String(prefix, StandardCharsets.UTF_8);
+        if (backups.isUnlistedBackup(word)) {
+            throw new UsageError(
+                    spec,
+                    word + " is a backup, but stands in the place of the prefix: write " + BackupScan.OPTION
+                            + " before each backup. If it is a prefix, run the command in another directory");
+        }
         backups.run(
                 hashKeyFile == null ? List.of() : List.of(HashKeyFile.read(spec, hashKeyFile)),
                 pace::say,

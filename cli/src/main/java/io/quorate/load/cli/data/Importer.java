@@ -35,6 +35,7 @@ final class Importer {
         WRITTEN,
         EQUAL,
         DIFFERENT,
+        HIDDEN,
         EXPIRED
     }
 
@@ -96,7 +97,20 @@ final class Importer {
     }
 
     private CompletableFuture<Effect> put(final Item item) {
-        return puts.call(item).thenApply(put -> put.superseded() ? Effect.DIFFERENT : Effect.WRITTEN);
+        return puts.call(item)
+                .thenCompose(put ->
+                        put.superseded() ? causeOfLoss(item) : CompletableFuture.completedFuture(Effect.WRITTEN));
+    }
+
+    /** A put that does not ask for the previous value does not learn its version either. */
+    private CompletableFuture<Effect> causeOfLoss(final Item item) {
+        return gets.call(item.key())
+                .thenApply(found -> FutureVersions.isFromTheFuture(found.version()) ? Effect.HIDDEN : Effect.DIFFERENT);
+    }
+
+    /** How many writes a version from the future hides. */
+    long hiddenCount() {
+        return counts.getOrDefault(Effect.HIDDEN, 0L);
     }
 
     private CompletableFuture<Effect> writeAtomic(final Item item) {
@@ -128,7 +142,7 @@ final class Importer {
                 + part(
                         Effect.DIFFERENT,
                         overwrites ? "kept a newer version" : "kept another value, which --overwrite would replace")
-                + part(Effect.EXPIRED, "had expired");
+                + part(Effect.HIDDEN, "kept a version from the future") + part(Effect.EXPIRED, "had expired");
     }
 
     private String part(final Effect effect, final String words) {

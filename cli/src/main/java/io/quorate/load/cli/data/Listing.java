@@ -3,8 +3,11 @@ package io.quorate.load.cli.data;
 import io.quorate.QuorateClient;
 import io.quorate.engine.Replication;
 import io.quorate.error.QuorateException;
+import io.quorate.load.cli.members.MemberFinder;
 import io.quorate.load.cli.option.ClientOptions;
+import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.RedisServers;
+import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.load.cli.option.TransportKind;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
@@ -19,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -78,11 +80,9 @@ final class Listing implements NodeScan.Visitor {
             } else {
                 final Duration timeout = Collections.max(List.of(options.timeout(), SHORTEST_PAGE_TIMEOUT));
                 try (NodeScan scan = new NodeScan(
-                        options.reach().grpcTransport(),
-                        members(),
+                        MemberFinder.beside(client, options.reach().grpcTransport(), timeout),
                         replication.ring().hash(),
-                        replication.writeQuorum(),
-                        timeout)) {
+                        replication.writeQuorum())) {
                     repeat(() -> scan.resume(this));
                 }
             }
@@ -96,10 +96,7 @@ final class Listing implements NodeScan.Visitor {
     }
 
     private List<NodeDescriptor> members() {
-        return client.nodes().stream()
-                .sorted(Comparator.comparing(node -> !node.connected()))
-                .map(node -> new NodeDescriptor(node.name(), node.address(), 1, ""))
-                .toList();
+        return NodeStatuses.reachable(TargetCluster.membersOf(client));
     }
 
     private void repeat(final Pass pass) throws IOException, InterruptedException {

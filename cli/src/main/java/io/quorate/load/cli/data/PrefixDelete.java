@@ -51,6 +51,7 @@ public final class PrefixDelete {
     private final Pipeline deletes = new Pipeline(IN_FLIGHT - Listing.GETS_IN_FLIGHT, this::repeats);
     private long count;
     private long changedCount;
+    private long futureCount;
     private long leaseCount;
     private boolean hasToldOfWait;
 
@@ -93,6 +94,7 @@ public final class PrefixDelete {
                 .getOut()
                 .println(result()
                         + (count + changedCount + leaseCount == 0 ? listing.hint() : listing.hintOnKind() + next));
+        FutureVersions.requireNone(futureCount);
     }
 
     private void take(final QuorateClient client, final Item item) {
@@ -102,6 +104,7 @@ public final class PrefixDelete {
             deletes.start(() -> delete(client, item), isGone -> {
                 count += isGone ? 1 : 0;
                 changedCount += isGone ? 0 : 1;
+                futureCount += !isGone && FutureVersions.isFromTheFuture(item.version()) ? 1 : 0;
             });
         } else {
             count++;

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.operation;
 
+import io.quorate.load.cli.data.ShortenTtlCommand;
 import io.quorate.load.cli.program.UsageError;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,7 +20,8 @@ import picocli.CommandLine.Spec;
             AtomicPutCommand.class,
             AtomicSetCommand.class,
             AtomicDeleteCommand.class,
-            AtomicIncrementCommand.class
+            AtomicIncrementCommand.class,
+            ShortenTtlCommand.class
         },
         synopsisSubcommandLabel = "COMMAND")
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -30,6 +32,6 @@ public final class AtomicCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new UsageError(spec, "no command given: use get, put, set, delete or increment");
+        throw new UsageError(spec, "no command given: use get, put, set, delete or increment, or shorten-ttl");
     }
 }

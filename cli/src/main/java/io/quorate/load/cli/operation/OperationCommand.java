@@ -1,13 +1,15 @@
 package io.quorate.load.cli.operation;
 
+import static io.quorate.load.cli.data.FutureVersions.isFromTheFuture;
+
 import io.quorate.Previous;
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.data.FutureVersions;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.validation.KeyValuePolicy;
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -52,13 +54,6 @@ abstract class OperationCommand implements Callable<Integer> {
         spec.commandLine().getErr().println("quorate: " + message);
     }
 
-    /** Whether the version is so far ahead that a wrong clock must have written it. */
-    static boolean isFromTheFuture(final @Nullable Version version) {
-        return version != null
-                && HybridLogicalClock.wallMsOf(version.timestamp()) - System.currentTimeMillis()
-                        > HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
-    }
-
     /** Prints the result of a write, and returns the exit code. */
     final int written(final Version version, final Previous previous, final boolean superseded) {
         spec.commandLine().getOut().println(spec.name() + " version " + version + ", before: " + before(previous));
@@ -75,9 +70,8 @@ abstract class OperationCommand implements Callable<Integer> {
 
     /** Explains how to remove a version that hides later writes. */
     final void warnOfFuture(final @Nullable Version version) {
-        warn("version " + version
-                + " is ahead of this machine's clock, and hides every write until that time: correct the wrong"
-                + " clock, then remove the version with 'quorate purge'");
+        warn("version " + version + " is ahead of this machine's clock, and hides every write until that time: "
+                + FutureVersions.ADVICE);
     }
 
     private static String before(final Previous previous) {

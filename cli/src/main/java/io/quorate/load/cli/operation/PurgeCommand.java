@@ -1,5 +1,7 @@
 package io.quorate.load.cli.operation;
 
+import static io.quorate.load.cli.data.FutureVersions.isFromTheFuture;
+
 import io.quorate.CallOptions;
 import io.quorate.QuorateClient;
 import io.quorate.error.NodeAnswer;

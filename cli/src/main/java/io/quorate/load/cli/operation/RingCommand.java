@@ -10,11 +10,14 @@ import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.load.cli.option.ClockCheck;
 import io.quorate.load.cli.option.ConnectionOptions;
 import io.quorate.load.cli.option.Durations;
+import io.quorate.load.cli.option.FailureTolerance;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.OptionNames;
+import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.option.TransportKind;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.ring.RingSnapshot;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -47,8 +50,10 @@ import picocli.CommandLine.Spec;
             "The lines 'space' show how full each node is, and 'purge' what keeps it from purging dead atomic keys."
                     + " A full node counts as healthy: see docs/capacity.md. The lines 'clock' show how far each is ahead of this machine (+), or behind it (-).",
             "",
-            "The last lines show each node's release, and the commit that it was built from. Both are unknown for a node"
-                    + " that is down, or runs release 3 or an older one. A node inside an application has no commit."
+            "Further lines show each node's release, and the commit that it was built from. Both are unknown for a node"
+                    + " that is down, or runs release 3 or an older one. A node inside an application has no commit.",
+            "",
+            "If members have zones, the last lines show them, and whether every key keeps a majority of its replicas when one zone fails."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RingCommand implements Callable<Integer> {
@@ -159,6 +164,17 @@ public final class RingCommand implements Callable<Integer> {
         nodes.forEach(node -> out.println("clock    " + node.name() + "  " + clocks.textOf(node)));
         if (reach.transportKind() != TransportKind.REDIS) {
             printBuilds(out, members);
+        }
+        printZones(out, TargetCluster.of(client).ring());
+    }
+
+    private static void printZones(final PrintWriter out, final RingSnapshot ring) {
+        final FailureTolerance tolerance = new FailureTolerance(ring);
+        if (tolerance.hasZones()) {
+            ring.nodes()
+                    .forEach(node -> out.println(
+                            "zone     " + node.name() + "  " + (node.zone().isEmpty() ? "none" : node.zone())));
+            out.println("zones    " + tolerance.zoneText());
         }
     }
 

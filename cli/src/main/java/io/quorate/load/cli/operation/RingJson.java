@@ -8,8 +8,11 @@ import io.quorate.engine.NodeStatus;
 import io.quorate.engine.RingHealth;
 import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.load.cli.data.ItemJson;
+import io.quorate.load.cli.option.FailureTolerance;
 import io.quorate.load.cli.option.NodeStatuses;
+import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.ring.NodeSpace;
+import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.grpc.NodeCommits.Build;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +29,11 @@ final class RingJson {
         ring.addProperty("problem", health.problem());
         ring.addProperty("warning", health.warning());
         final JsonArray members = new JsonArray();
-        view.nodes().forEach(node -> members.add(memberOf(node, view)));
+        final RingSnapshot placement = TargetCluster.of(client).ring();
+        view.nodes().forEach(node -> members.add(memberOf(node, view, placement)));
         ring.add("members", members);
+        final FailureTolerance tolerance = new FailureTolerance(placement);
+        ring.addProperty("survivesZoneLoss", tolerance.hasZones() ? tolerance.survivesAZone() : null);
         if (key != null) {
             final Explanation placed = client.explain(key);
             final JsonArray replicas = new JsonArray();
@@ -40,7 +46,7 @@ final class RingJson {
         return ring;
     }
 
-    private static JsonObject memberOf(final NodeStatus node, final MemberView view) {
+    private static JsonObject memberOf(final NodeStatus node, final MemberView view, final RingSnapshot placement) {
         final Build build = view.buildOf(node);
         final JsonObject member = new JsonObject();
         member.addProperty("name", node.name());
@@ -56,6 +62,12 @@ final class RingJson {
                 "clockOffsetMs",
                 node.clockOffsetMs().isPresent() ? node.clockOffsetMs().getAsLong() : null);
         member.addProperty("clockProblem", view.clocks().problemOf(node));
+        final int index = placement.indexOf(node.name());
+        member.addProperty(
+                "zone",
+                index < 0 || placement.node(index).zone().isEmpty()
+                        ? null
+                        : placement.node(index).zone());
         return member;
     }
 

@@ -26,6 +26,7 @@ import io.quorate.testkit.ForwardingEngine;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.RestoreCalls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -396,10 +397,10 @@ class RestoreCommandTest {
     void shouldRefuseRecordsWhenTheNodeServesAnotherRing() throws Exception {
         final RingState placedBy = cluster.node(0).ringState();
         cluster.node(0).updateRing(cluster.node(0).config().withEpoch(2).ringState(0));
-        try (Nodes nodes = new Nodes(GrpcTransport.create(), Duration.ofSeconds(60))) {
-            final IOException refusal =
-                    assertThrows(IOException.class, () -> nodes.callsTo(NodeDescriptor.of(cluster.name(0)))
-                            .write(placedBy, RECORDS));
+        try (GrpcTransport transport = GrpcTransport.create()) {
+            final IOException refusal = assertThrows(IOException.class, () -> new RestoreCalls(
+                            transport, NodeDescriptor.of(cluster.name(0)), Duration.ofSeconds(60))
+                    .write(placedBy, RECORDS));
 
             assertEquals("it serves the ring of epoch 2, not of epoch 1", refusal.getMessage());
         }

@@ -9,7 +9,7 @@ import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import io.quorate.transport.grpc.GrpcTransport;
-import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.RestoreCalls;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,8 +19,7 @@ class RunningClusterTest {
     void shouldReadAPageAgainWhenARestartHasUsedUpTheTimeout() throws Exception {
         final PeerEntry record = new PeerEntry(new byte[] {'k'}, false, 1, 1, new byte[] {'v'});
         try (MemoryCluster cluster = new MemoryCluster(1);
-                Nodes nodes = new Nodes(
-                        GrpcTransport.create(GrpcTransportOptions.builder().build()), Duration.ofSeconds(60))) {
+                GrpcTransport transport = GrpcTransport.create()) {
             cluster.fill(List.of(record));
             final String member = cluster.name(0);
             final Roster beforeRestart =
@@ -28,7 +27,7 @@ class RunningClusterTest {
             // Only the wait for the vote has no time left, so a busy machine fails no call.
             final Records scan = new RunningCluster.Scan(
                     member,
-                    nodes.callsTo(NodeDescriptor.of(member)),
+                    new RestoreCalls(transport, NodeDescriptor.of(member), Duration.ofSeconds(60)),
                     new VoteWatch(member, beforeRestart),
                     Duration.ZERO,
                     cluster.ring().epoch(),

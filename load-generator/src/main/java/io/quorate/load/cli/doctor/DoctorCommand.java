@@ -1,5 +1,6 @@
 package io.quorate.load.cli.doctor;
 
+import io.quorate.engine.internal.node.Reach;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.load.PluginOptions;
@@ -24,10 +25,12 @@ import io.quorate.target.Target;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
@@ -59,7 +62,7 @@ import picocli.CommandLine.Spec;
             "  quorate doctor --hiccup 5s --json > doctor.json",
             "",
             "doctor reads keys named quorate-doctor-1, ..., which need not exist, and writes nothing."
-                    + " The exit code is 0 even if there are warnings; 3 means that a listed server cannot be reached."
+                    + " The exit code is 0 even if there are warnings; 3 means that a listed server cannot be reached, or that no read succeeds."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class DoctorCommand implements Callable<Integer> {
@@ -111,7 +114,15 @@ public final class DoctorCommand implements Callable<Integer> {
         final Interruption interruption = Interruption.listen(this::say);
         interruption.onRequest(interrupted::countDown);
         final Diagnosis diagnosis = diagnose(interruption, name);
-        final List<String> warnings = DoctorAdvice.of(diagnosis);
+        final List<String> warnings = new ArrayList<>(DoctorAdvice.of(diagnosis));
+        final boolean isServed = name == null || diagnosis.target() != null;
+        if (!isServed && diagnosis.nodes().unreachable().isEmpty()) {
+            warnings.add("no read of the target has succeeded"
+                    + (diagnosis.nodes().down().isEmpty()
+                            ? ": a short 'quorate run' shows the error"
+                            : ", since there is no quorum: start the members that are down; from outside the cluster's network, "
+                                    + Reach.FORWARD + " in --target"));
+        }
         final PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.print(JsonText.of(DoctorText.json(diagnosis, warnings)));
@@ -119,7 +130,7 @@ public final class DoctorCommand implements Callable<Integer> {
             DoctorText.lines(diagnosis, warnings).forEach(out::println);
         }
         out.flush();
-        return diagnosis.nodes().unreachable().isEmpty() ? ExitCode.OK : ExitCode.CANNOT_CONNECT;
+        return isServed ? ExitCode.OK : ExitCode.CANNOT_CONNECT;
     }
 
     /** Refuses client options that would be ignored because there are no servers. */
@@ -154,7 +165,7 @@ public final class DoctorCommand implements Callable<Integer> {
         final Map<TimerProbe.Way, Histogram> timers = timers();
         final Histogram hiccups = hiccups();
         say("measuring the highest rate, about 8 s");
-        final Ceiling ceiling = ceiling(interruption, new GeneratorCeiling());
+        final Ceiling ceiling = ceiling(interruption, new GeneratorCeiling()).orElseThrow();
         return new Diagnosis(
                 new HostFacts(ROOT).describe(),
                 Runtime.getRuntime().availableProcessors(),
@@ -204,19 +215,20 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     /** Measures the highest rate through the target's own client, separately from that of the generator alone. */
-    private Ceiling targetCeiling(final Interruption interruption, final TargetName name) throws InterruptedException {
+    private @Nullable Ceiling targetCeiling(final Interruption interruption, final TargetName name)
+            throws InterruptedException {
         final TargetOpener opener = new TargetOpener(spec, client, GeneratorCeiling.MAX_IN_FLIGHT, this::say);
         final Workload reads = new Workload(0, Mix.parse("get=1"), 1, 0);
         try (Target opened = interruption.whileOpening(() -> opener.open(name, reads), UNFINISHED)) {
             say("measuring what this program can do with it, some 8 s");
-            return ceiling(interruption, new GeneratorCeiling(opened));
+            return ceiling(interruption, new GeneratorCeiling(opened)).orElse(null);
         }
     }
 
-    private static Ceiling ceiling(final Interruption interruption, final GeneratorCeiling measurement) {
+    private static Optional<Ceiling> ceiling(final Interruption interruption, final GeneratorCeiling measurement) {
         interruption.onRequest(measurement::stop);
         try {
-            return measurement.measure();
+            return measurement.measureIfServed();
         } catch (final CancellationException e) {
             throw interrupted();
         }

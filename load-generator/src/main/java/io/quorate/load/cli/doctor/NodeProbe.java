@@ -80,9 +80,9 @@ final class NodeProbe {
             final QuorateClient client, final List<NodeDescriptor> servers, final Map<String, String> unreachable) {
         final Map<String, String> down = new LinkedHashMap<>();
         for (final NodeStatus node : NodeStatuses.sorted(client.nodes())) {
-            if (!node.connected() && !unreachable.containsKey(node.address())) {
-                final boolean isNamed =
-                        servers.stream().anyMatch(server -> server.address().equals(node.address()));
+            if ((!node.connected() || node.lastProblem() != null) && !unreachable.containsKey(node.address())) {
+                final boolean isNamed = !node.connected()
+                        && servers.stream().anyMatch(server -> server.address().equals(node.address()));
                 (isNamed ? unreachable : down).put(isNamed ? node.address() : node.name(), NodeStatuses.text(node));
             }
         }

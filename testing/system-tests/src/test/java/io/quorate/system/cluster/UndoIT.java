@@ -67,6 +67,7 @@ final class UndoIT {
                         "102 keys kept a newer write or delete",
                         run("cluster", "restore", "--checkpoint=" + temp + "/checkpoint", temp + "/b0", temp + "/b1"));
 
+                nodes.kill(2);
                 says("wrote " + (KEYS + 2) + " keys", run("import", "--overwrite", exportFromBackups()));
 
                 assertEquals("good".repeat(25), client.get("user/99").text());
@@ -87,6 +88,10 @@ final class UndoIT {
         assertTrue(Program.run(temp, "export", "--backup=b0", "--target=" + url)
                 .err()
                 .contains("leave out --target"));
+
+        Program.run(temp, "export", "--backup", "b0", "--accept-loss", "b1")
+                .expect(ExitCode.USAGE, "b1 is a backup, but stands in the place of the prefix");
+        Files.createDirectory(temp.resolve("user"));
 
         // A command that looked at this target would fail.
         final Map<String, String> environment = Map.of("JAVA_TOOL_OPTIONS", "-Xmx128m", "QUORATE_TARGET", "quorate://");

@@ -126,6 +126,29 @@ final class WrongTimeIT {
     }
 
     @Test
+    void shouldWarnAndShortenTheTtlWhenOnlyTheNodesWereAhead() throws Exception {
+        start(at("+1d"));
+        final String shorten = "atomic shorten-ttl --prefix=code/ --by=24h --yes";
+        assertSays(
+                0,
+                "TTLs that begin now last that much longer.*shorten-ttl",
+                runAt("+0d", "atomic set --ttl=10m code/1 4711"));
+        assertSays(1, "correct the wrong one first", run(shorten));
+        restartAll();
+        nodes.awaitVotes();
+        nodes.kill(2);
+
+        assertSays(0, "shortened 1 TTL", run(shorten));
+
+        try (QuorateClient client = QuorateClient.connect(url)) {
+            assertTrue(client.atomic()
+                    .get("code/1")
+                    .expiresAt()
+                    .isBefore(Instant.now().plusSeconds(600)));
+        }
+    }
+
+    @Test
     void shouldServeInPlaceWhenAllNodesStartOnSnapshotsOfDifferentMoments() throws Exception {
         start(Map.of());
         assertSays(0, "", run("put plain value"));
@@ -150,6 +173,7 @@ final class WrongTimeIT {
         assertSays(0, "", run("ring --wait-healthy=2m"));
 
         assertSays(0, "value", run("get plain"));
+        nodes.kill(2);
         assertSays(0, "42", run("atomic increment counter"));
     }
 

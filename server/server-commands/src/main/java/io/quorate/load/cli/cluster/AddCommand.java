@@ -52,4 +52,9 @@ public final class AddCommand extends MemberCommand {
         }
         return after;
     }
+
+    @Override
+    List<String> added() {
+        return names;
+    }
 }

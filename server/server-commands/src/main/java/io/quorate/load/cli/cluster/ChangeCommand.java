@@ -1,15 +1,17 @@
 package io.quorate.load.cli.cluster;
 
-import io.quorate.load.cli.option.TlsOptions;
+import io.quorate.load.cli.members.MemberFinder;
+import io.quorate.load.cli.members.PlacementWarnings;
 import io.quorate.load.cli.option.node.RingSourceOption;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ringsource.RingSource;
-import io.quorate.transport.Transport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +25,7 @@ import picocli.CommandLine.Spec;
 abstract class ChangeCommand implements Callable<Integer> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeCommand.class);
-    private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
 
     @Spec
     CommandSpec spec;
@@ -32,7 +34,7 @@ abstract class ChangeCommand implements Callable<Integer> {
     private RingSourceOption source;
 
     @Mixin
-    private TlsOptions tls;
+    private MemberAccess access;
 
     @Option(
             names = "--dry-run",
@@ -54,6 +56,14 @@ abstract class ChangeCommand implements Callable<Integer> {
 
     final boolean isDryRun() {
         return dryRun;
+    }
+
+    /** Warns of what a change gives up, and of an option that it does not use. */
+    final void review(final RingState ring, final List<NodeDescriptor> before, final List<NodeDescriptor> after) {
+        PlacementWarnings.ofChange(spec, ring, before, after);
+        if (stopped && before.stream().allMatch(member -> MemberCommand.indexOf(after, member.name()) >= 0)) {
+            PlacementWarnings.warn(spec, "--stopped has no effect, since no member leaves");
+        }
     }
 
     final void say(final String text) {
@@ -81,7 +91,7 @@ abstract class ChangeCommand implements Callable<Integer> {
 
     private int drive() throws InterruptedException {
         try (RingSource ringSource = source.open();
-                Transport transport = tls.toNodes(DIAL_TIMEOUT)) {
+                MemberFinder members = access.open(ringSource, ANSWER_TIMEOUT)) {
             final RingState ring = ringSource.read();
             if (ring == null) {
                 throw RingSourceOption.noRing(ringSource);
@@ -89,7 +99,10 @@ abstract class ChangeCommand implements Callable<Integer> {
             run(
                     ring,
                     new ChangeDriver(
-                            ringSource, transport, stopped, spec.commandLine().getOut()));
+                            ringSource,
+                            members::find,
+                            stopped,
+                            spec.commandLine().getOut()));
             return ExitCode.OK;
         } catch (final IOException e) {
             throw new CommandFailure(ExitCode.CANNOT_CONNECT, "--ring: " + FileErrors.of(e), e);

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.cluster;
 
+import io.quorate.load.cli.members.MemberAnswer;
 import io.quorate.load.cli.option.node.RingSourceOption;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
@@ -7,17 +8,18 @@ import io.quorate.node.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ringsource.RingSource;
-import io.quorate.transport.Transport;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,23 +28,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeDriver {
 
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
     private static final long POLL_INTERVAL_MS = 500;
 
     private final RingSource source;
-    private final MemberRings rings;
+    private final Function<Collection<NodeDescriptor>, Map<String, MemberAnswer>> finder;
     private final boolean leavingAreStopped;
     private final PrintWriter out;
     private final Semaphore ringChanges = new Semaphore(0);
+
+    /** The members that the last question has not found. */
+    private final Map<String, MemberAnswer.Missing> missing = new LinkedHashMap<>();
+
     private String lastPrinted = "";
 
     ChangeDriver(
             final RingSource source,
-            final Transport transport,
+            final Function<Collection<NodeDescriptor>, Map<String, MemberAnswer>> finder,
             final boolean leavingAreStopped,
             final PrintWriter out) {
         this.source = source;
-        this.rings = new MemberRings(transport);
+        this.finder = finder;
         this.leavingAreStopped = leavingAreStopped;
         this.out = out;
         source.watch(ringChanges::release);
@@ -92,7 +97,9 @@ final class ChangeDriver {
     private RingState begin(final RingState ring, final List<NodeDescriptor> members) throws InterruptedException {
         final RingState changing = changing(ring, members);
         // Fails if a node serves a newer ring than the source.
-        served(ring);
+        if (served(ring).isEmpty() && missing.values().stream().anyMatch(answer -> answer.stranger() != null)) {
+            throw new CommandFailure(ExitCode.FAILED, "no member answers, and nothing was changed" + causes());
+        }
         printIfNew(MemberChange.describe(ring.nodes(), members));
         publish(changing);
         return changing;
@@ -122,7 +129,7 @@ final class ChangeDriver {
             if (waiting.isEmpty()) {
                 publish(MemberChange.finish(ring, System.currentTimeMillis()));
             } else {
-                printIfNew("waits: " + String.join("; ", waiting));
+                printIfNew("waits: " + String.join("; ", waiting) + causes());
                 pause();
             }
             ring = read();
@@ -178,9 +185,12 @@ final class ChangeDriver {
         ring.former().forEach(node -> all.put(node.name(), node));
         ring.nodes().forEach(node -> all.put(node.name(), node));
         final Map<String, RingState> served = new LinkedHashMap<>();
-        rings.ask(all.values(), ANSWER_TIMEOUT).forEach((name, answer) -> {
-            if (answer.ring() != null) {
-                served.put(name, answer.ring());
+        missing.clear();
+        finder.apply(all.values()).forEach((name, answer) -> {
+            if (answer instanceof MemberAnswer.Found found) {
+                served.put(name, found.ring());
+            } else if (answer instanceof MemberAnswer.Missing cause) {
+                missing.put(name, cause);
             }
         });
         for (final RingState other : served.values()) {
@@ -196,6 +206,14 @@ final class ChangeDriver {
         return served;
     }
 
+    /** A further line for each member that was not found. */
+    private String causes() {
+        return missing.entrySet().stream()
+                .map(member -> System.lineSeparator() + "  " + member.getKey() + ": "
+                        + member.getValue().problem())
+                .collect(Collectors.joining());
+    }
+
     private static boolean contradicts(final RingState served, final RingState stored) {
         return served.epoch() > stored.epoch()
                 || (served.epoch() == stored.epoch()
@@ -207,9 +225,11 @@ final class ChangeDriver {
      * does not answer.
      */
     @Nullable
-    String otherNameOf(final NodeDescriptor node) throws InterruptedException {
-        return Objects.requireNonNull(rings.ask(List.of(node), ANSWER_TIMEOUT).get(node.name()))
-                .otherName();
+    String otherNameOf(final NodeDescriptor node) {
+        final RingState other = finder.apply(List.of(node)).get(node.name()) instanceof MemberAnswer.Missing answer
+                ? answer.stranger()
+                : null;
+        return other == null || node.name().equals(other.selfName()) ? null : other.selfName();
     }
 
     /** Publishes a ring, unless another driver was faster. The next read shows which ring won. */

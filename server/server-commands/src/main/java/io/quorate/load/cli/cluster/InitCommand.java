@@ -1,5 +1,7 @@
 package io.quorate.load.cli.cluster;
 
+import io.quorate.load.cli.members.PlacementWarnings;
+import io.quorate.load.cli.members.ZonesOption;
 import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.option.RingOptions;
 import io.quorate.load.cli.option.ServerList;
@@ -53,13 +55,8 @@ public final class InitCommand implements Callable<Integer> {
             description = "The members, by the names that the nodes advertise, separated by commas.")
     private String members;
 
-    @Option(
-            names = "--zones",
-            paramLabel = "NAME,...",
-            description =
-                    "Zone of each member, in the same order, for example its rack. The replicas of a key are in different"
-                            + " zones if there are enough (default: none).")
-    private @Nullable String zones;
+    @Mixin
+    private ZonesOption zones;
 
     @Option(
             names = "--weights",
@@ -121,15 +118,6 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private static String[] perMember(final String option, final @Nullable String values, final int count) {
-        final String[] each = values == null ? new String[0] : values.split(",", -1);
-        if (values != null && each.length != count) {
-            throw new IllegalArgumentException(
-                    option + " has " + each.length + " values for " + count + " members: give one for each");
-        }
-        return each;
-    }
-
     private static int weightOf(final String text) {
         try {
             return Integer.parseInt(text);
@@ -139,18 +127,16 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private RingState firstRing() {
-        final List<NodeDescriptor> nodes = new ArrayList<>(ServerList.parse(spec, "--members", members));
+        final List<NodeDescriptor> nodes = new ArrayList<>(zones.applyTo(ServerList.parse(spec, "--members", members)));
         try {
-            final String[] zone = perMember("--zones", zones, nodes.size());
-            final String[] weight = perMember("--weights", weights, nodes.size());
-            for (int i = 0; i < nodes.size(); i++) {
-                final NodeDescriptor zoned =
-                        zone.length == 0 ? nodes.get(i) : nodes.get(i).withZone(zone[i]);
-                nodes.set(i, weight.length == 0 ? zoned : zoned.withWeight(weightOf(weight[i])));
+            final String[] weight = ZonesOption.perMember("--weights", weights, nodes.size());
+            for (int i = 0; i < weight.length; i++) {
+                nodes.set(i, nodes.get(i).withWeight(weightOf(weight[i])));
             }
             final NodeConfig config = NodeConfig.of(nodes.get(0).name(), nodes)
                     .withEpoch(epoch)
                     .withPlacement(ring.config(), linearizablePuts);
+            PlacementWarnings.ofNewCluster(spec, nodes, config.placement());
             return config.ringState(System.currentTimeMillis()).reportedBy(null);
         } catch (final IllegalArgumentException e) {
             throw new UsageError(spec, OptionNames.in(String.valueOf(e.getMessage())), e);

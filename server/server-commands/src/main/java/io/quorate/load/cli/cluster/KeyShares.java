@@ -1,9 +1,7 @@
 package io.quorate.load.cli.cluster;
 
-import io.quorate.ring.KeyHash;
+import io.quorate.load.cli.option.FailureTolerance;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.ring.RingConfig;
-import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import java.util.List;
@@ -19,12 +17,8 @@ final class KeyShares {
 
     /** A line for each member that gets or loses keys. */
     static List<String> moved(final RingState ring, final List<NodeDescriptor> after) {
-        final RingFingerprint settings = RingFingerprint.parse(String.valueOf(ring.fingerprintText()));
-        // The secret key of a keyed hash is not available here; any other hash gives about the same shares.
-        final KeyHash hash = settings.hashKeyDigest() == 0 ? KeyHash.byName(settings.hashName()) : KeyHash.XXH3_64;
-        final RingConfig config = new RingConfig(hash, settings.vnodesPerWeight(), settings.replicationFactor());
-        final RingSnapshot from = RingSnapshot.build(ring.nodes(), config, ring.epoch());
-        final RingSnapshot to = RingSnapshot.build(after, config, ring.epoch());
+        final RingSnapshot from = FailureTolerance.place(ring, ring.nodes());
+        final RingSnapshot to = FailureTolerance.place(ring, after);
         return Stream.concat(onlyIn(to, from, "gets"), onlyIn(from, to, "gives up"))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.cluster;
 
+import io.quorate.load.cli.members.PlacementWarnings;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.node.MemberChange;
 import io.quorate.ring.HostPort;
@@ -19,10 +20,17 @@ abstract class MemberCommand extends ChangeCommand {
      */
     abstract List<NodeDescriptor> after(List<NodeDescriptor> members);
 
+    /** The names of the members that the command adds. */
+    List<String> added() {
+        return List.of();
+    }
+
     @Override
     void run(final RingState ring, final ChangeDriver driver) throws InterruptedException {
+        final List<NodeDescriptor> after = after(ring.nodes());
+        review(ring, ring.former().isEmpty() ? ring.nodes() : ring.former(), after);
+        added().forEach(name -> PlacementWarnings.ofAdded(spec, after.get(find(after, name))));
         if (isDryRun()) {
-            final List<NodeDescriptor> after = after(ring.nodes());
             if (ring.former().isEmpty()) {
                 // Refuses what the real command would.
                 ChangeDriver.changing(ring, MemberChange.step(ring, after));

@@ -1,19 +1,20 @@
 package io.quorate.load.cli.cluster;
 
+import io.quorate.load.cli.members.MemberFinder;
 import io.quorate.load.cli.option.Numbers;
-import io.quorate.load.cli.option.TlsOptions;
 import io.quorate.load.cli.option.node.RingSourceOption;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.node.RepairScope;
 import io.quorate.node.RepairState;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.ringsource.RingSource;
 import io.quorate.transport.grpc.RepairCalls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -47,7 +48,7 @@ public final class RepairCommand implements Callable<Integer> {
     private RingSourceOption source;
 
     @Mixin
-    private TlsOptions tls;
+    private MemberAccess access;
 
     @Option(
             names = "--range",
@@ -75,11 +76,12 @@ public final class RepairCommand implements Callable<Integer> {
             }
         }
         boolean ok = true;
-        try (GrpcTransport transport = tls.toNodes(ANSWER_TIMEOUT)) {
+        try (RingSource opened = source.open();
+                MemberFinder finder = access.open(opened, ANSWER_TIMEOUT)) {
             for (final NodeDescriptor node : members) {
                 if (names.isEmpty()
                         || names.stream().anyMatch(name -> MemberCommand.indexOf(List.of(node), name) == 0)) {
-                    ok &= repair(transport, node, scope);
+                    ok &= repair(finder, node, scope);
                 }
             }
         }
@@ -103,10 +105,14 @@ public final class RepairCommand implements Callable<Integer> {
         return HexFormat.fromHexDigitsToLong(digits + filler.repeat(2 * Long.BYTES - digits.length()));
     }
 
-    private boolean repair(final GrpcTransport transport, final NodeDescriptor node, final RepairScope scope)
+    private boolean repair(final MemberFinder finder, final NodeDescriptor node, final RepairScope scope)
             throws InterruptedException {
         final RepairState state;
-        try (RepairCalls calls = new RepairCalls(transport, node)) {
+        try (RepairCalls calls = Objects.requireNonNull(
+                        finder.find(List.of(node)).get(node.name()))
+                .orElseThrow()
+                .calls()
+                .repairs()) {
             state = repair(calls, scope);
         } catch (final IOException e) {
             say(node.name() + " was not repaired: " + e.getMessage());

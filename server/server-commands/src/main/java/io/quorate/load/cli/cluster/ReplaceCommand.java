@@ -50,4 +50,9 @@ public final class ReplaceCommand extends MemberCommand {
         }
         return after;
     }
+
+    @Override
+    List<String> added() {
+        return List.of(replacement);
+    }
 }

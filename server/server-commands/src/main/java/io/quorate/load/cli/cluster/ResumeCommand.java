@@ -19,7 +19,10 @@ public final class ResumeCommand extends ChangeCommand {
     void run(final RingState ring, final ChangeDriver driver) throws InterruptedException {
         if (ring.former().isEmpty()) {
             say("no change is under way: " + ClusterText.of(ring));
-        } else if (isDryRun()) {
+            return;
+        }
+        review(ring, ring.former(), ring.nodes());
+        if (isDryRun()) {
             say(MemberChange.describe(ring.former(), ring.nodes()));
         } else {
             driver.finish(ring);

@@ -19,7 +19,10 @@ public final class RollbackCommand extends ChangeCommand {
     void run(final RingState ring, final ChangeDriver driver) throws InterruptedException {
         if (ring.former().isEmpty()) {
             say("no change is under way: " + ClusterText.of(ring));
-        } else if (isDryRun()) {
+            return;
+        }
+        review(ring, ring.nodes(), ring.former());
+        if (isDryRun()) {
             say(MemberChange.describe(ring.nodes(), ring.former()));
         } else {
             driver.undo(ring);

@@ -1,14 +1,15 @@
 package io.quorate.load.cli.cluster;
 
+import io.quorate.load.cli.members.MemberAnswer;
+import io.quorate.load.cli.members.MemberFinder;
 import io.quorate.load.cli.option.Durations;
-import io.quorate.load.cli.option.TlsOptions;
 import io.quorate.load.cli.option.node.RingSourceOption;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.node.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
-import io.quorate.transport.Transport;
+import io.quorate.ringsource.RingSource;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ public final class StatusCommand implements Callable<Integer> {
     private RingSourceOption source;
 
     @Mixin
-    private TlsOptions tls;
+    private MemberAccess access;
 
     @Option(
             names = "--timeout",
@@ -56,9 +57,10 @@ public final class StatusCommand implements Callable<Integer> {
         final RingState ring = source.read();
         final List<NodeDescriptor> all = new ArrayList<>(ring.nodes());
         ring.former().stream().filter(node -> !isIn(all, node)).forEach(all::add);
-        final Map<String, MemberRings.Answer> answers;
-        try (Transport transport = tls.toNodes(timeout)) {
-            answers = new MemberRings(transport).ask(all, timeout);
+        final Map<String, MemberAnswer> answers;
+        try (RingSource opened = source.open();
+                MemberFinder members = access.open(opened, timeout)) {
+            answers = members.find(all);
         }
         final PrintWriter out = spec.commandLine().getOut();
         out.println("epoch    " + ring.epoch());
@@ -68,10 +70,12 @@ public final class StatusCommand implements Callable<Integer> {
         }
         boolean ok = true;
         for (final NodeDescriptor node : all) {
-            final MemberRings.Answer answer = Objects.requireNonNull(answers.get(node.name()));
-            final RingState served = answer.ring();
+            final MemberAnswer answer = Objects.requireNonNull(answers.get(node.name()));
+            final RingState served = answer instanceof MemberAnswer.Found found ? found.ring() : null;
             out.println("  " + node.name() + "  "
-                    + (served == null ? "down: " + answer.problem() : "up, epoch " + served.epoch())
+                    + (served == null
+                            ? "down: " + ((MemberAnswer.Missing) answer).problem()
+                            : "up, epoch " + served.epoch())
                     + (node.zone().isEmpty() ? "" : ", zone " + node.zone())
                     + progressOf(served));
             ok &= served != null && served.epoch() == ring.epoch();

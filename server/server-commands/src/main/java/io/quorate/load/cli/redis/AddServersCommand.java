@@ -3,6 +3,7 @@ package io.quorate.load.cli.redis;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.ring.NodeDescriptor;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,7 +49,7 @@ final class AddServersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return options.change(options.parse(names).stream().map(this::placed).toList(), List.of());
+        return options.change(options.parse(names).stream().map(this::placed).toList(), List.of(), Map.of());
     }
 
     private NodeDescriptor placed(final NodeDescriptor server) {

@@ -1,12 +1,16 @@
 package io.quorate.load.cli.redis;
 
+import io.quorate.load.cli.members.PlacementWarnings;
 import io.quorate.load.cli.option.HashKeyFile;
 import io.quorate.load.cli.option.RedisServers;
 import io.quorate.load.cli.option.ServerList;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.MemberChange;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingState;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,6 +29,9 @@ final class ChangeOptions {
 
     @Mixin
     private MemberOptions members;
+
+    @Mixin
+    private ForwardOption forward;
 
     @Mixin
     private DurabilityOption durability;
@@ -47,20 +54,41 @@ final class ChangeOptions {
             description = "File with the secret key of the cluster's hash, if it has one.")
     private @Nullable Path hashKeyFile;
 
+    @Option(names = "--dry-run", description = "Say what would change, and change nothing.")
+    private boolean isDryRun;
+
     List<NodeDescriptor> parse(final List<String> names) {
         return names.stream()
                 .map(name -> ServerList.parseOne(spec, "HOST:PORT", name))
                 .toList();
     }
 
-    int change(final List<NodeDescriptor> added, final List<NodeDescriptor> removed) throws InterruptedException {
+    int change(
+            final List<NodeDescriptor> added,
+            final List<NodeDescriptor> removed,
+            final Map<NodeDescriptor, String> zones)
+            throws InterruptedException {
         members.connect()
                 .changeMembers(
-                        members.servers(),
-                        new RedisServers.MemberChange(added, removed, parse(skipped), isResumed),
+                        forward.addTo(members.servers()),
+                        new RedisServers.MemberChange(added, removed, zones, parse(skipped), isResumed),
                         hashKeyFile == null ? null : HashKeyFile.read(spec, hashKeyFile),
                         durability.kind(),
+                        (ring, after) -> review(ring, after, added),
                         spec.commandLine().getOut()::println);
         return ExitCode.OK;
+    }
+
+    /** Returns whether to make the change. */
+    private boolean review(final RingState ring, final List<NodeDescriptor> after, final List<NodeDescriptor> added) {
+        PlacementWarnings.ofChange(spec, ring, ring.nodes(), after);
+        after.stream()
+                .filter(member -> added.stream().anyMatch(named -> List.of(member.name(), member.address())
+                        .contains(named.name())))
+                .forEach(member -> PlacementWarnings.ofAdded(spec, member));
+        if (isDryRun) {
+            spec.commandLine().getOut().println(MemberChange.describe(ring.nodes(), after));
+        }
+        return !isDryRun;
     }
 }

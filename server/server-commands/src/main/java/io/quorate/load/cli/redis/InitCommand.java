@@ -1,7 +1,11 @@
 package io.quorate.load.cli.redis;
 
+import io.quorate.load.cli.members.PlacementWarnings;
+import io.quorate.load.cli.members.ZonesOption;
 import io.quorate.load.cli.option.RingOptions;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.ring.NodeDescriptor;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,6 +42,9 @@ public final class InitCommand implements Callable<Integer> {
     @Mixin
     private RingOptions ring;
 
+    @Mixin
+    private ZonesOption zones;
+
     @Option(
             names = "--linearizable-puts",
             description = "Require --consistency=linearizable from all clients, and durable writes from all servers.")
@@ -52,9 +59,11 @@ public final class InitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        final List<NodeDescriptor> servers = zones.applyTo(members.servers());
         members.connect()
-                .init(members.servers(), ring.config(), linearizablePuts, writeQuorum, durability.kind())
+                .init(servers, ring.config(), linearizablePuts, writeQuorum, durability.kind())
                 .forEach(spec.commandLine().getOut()::println);
+        PlacementWarnings.ofNewCluster(spec, servers, ring.config());
         return ExitCode.OK;
     }
 }

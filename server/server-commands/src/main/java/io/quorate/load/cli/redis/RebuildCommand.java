@@ -37,6 +37,9 @@ public final class RebuildCommand implements Callable<Integer> {
     private MemberOptions members;
 
     @Mixin
+    private ForwardOption forward;
+
+    @Mixin
     private DurabilityOption durability;
 
     @Mixin
@@ -77,7 +80,7 @@ public final class RebuildCommand implements Callable<Integer> {
         }
         members.connect()
                 .rebuild(
-                        members.servers(),
+                        forward.addTo(members.servers()),
                         ring.config(),
                         readQuorum == null ? 0 : readQuorum,
                         durability.kind(),

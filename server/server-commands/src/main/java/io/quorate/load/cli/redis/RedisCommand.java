@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
             RebuildCommand.class,
             AddServersCommand.class,
             RemoveServersCommand.class,
+            RezoneServersCommand.class,
             ConfigureCommand.class,
             SweepCommand.class
         },
@@ -29,6 +30,6 @@ public final class RedisCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new UsageError(spec, "no command given: use init or rebuild, or add, remove, configure or sweep");
+        throw new UsageError(spec, "no command given: use init or rebuild, or add, remove, rezone, configure or sweep");
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.load.cli.redis;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,6 +26,6 @@ final class RemoveServersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return options.change(List.of(), options.parse(names));
+        return options.change(List.of(), options.parse(names), Map.of());
     }
 }

@@ -1,11 +1,14 @@
 package io.quorate.load.cli.restore;
 
+import io.quorate.load.cli.option.DataOptions;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.node.PeerEntry;
 import io.quorate.ring.KeyHash;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,6 +35,25 @@ public final class BackupScan {
     /** {@return whether any backup is named} */
     public boolean isWanted() {
         return !folders.isEmpty();
+    }
+
+    /** {@return whether a word of the command line is the path of a further backup} */
+    public boolean isUnlistedBackup(final String word) {
+        try {
+            final Path folder = Path.of(word);
+            if (word.isEmpty() || !Files.isDirectory(folder)) {
+                return false;
+            }
+            for (final Path listed : folders) {
+                if (Files.isSameFile(listed, folder)) {
+                    return false;
+                }
+            }
+            DataOptions.engines().label(folder);
+            return true;
+        } catch (final IOException | InvalidPathException e) {
+            return false;
+        }
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.quorate.load.cli.restore;
 
+import io.quorate.load.cli.members.MemberAnswer;
+import io.quorate.load.cli.members.MemberFinder;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.node.PeerEntry;
@@ -13,6 +15,8 @@ import io.quorate.version.HybridLogicalClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -42,7 +46,7 @@ final class Destination implements AutoCloseable {
     });
 
     /** Connects to all members, and waits until they accept records. */
-    Destination(final Nodes nodes, final RingState state, final Placements placements) {
+    Destination(final MemberFinder nodes, final RingState state, final Placements placements) {
         if (!state.former().isEmpty()) {
             throw new CommandFailure(
                     ExitCode.FAILED,
@@ -50,10 +54,12 @@ final class Destination implements AutoCloseable {
         }
         this.state = state;
         this.ring = placements.of(state, "the cluster to restore into");
+        final Map<String, MemberAnswer> answers = nodes.find(ring.nodes());
         for (final NodeDescriptor node : ring.nodes()) {
-            final RestoreCalls calls = nodes.callsTo(node);
             try {
-                Nodes.ringOf(node, calls);
+                final RestoreCalls calls = Objects.requireNonNull(answers.get(node.name()))
+                        .orElseThrow()
+                        .calls();
                 calls.write(state, List.of());
                 members.add(new Member(node.name(), calls, calls.describe()));
             } catch (final IOException e) {

@@ -1,15 +1,12 @@
 package io.quorate.load.cli.restore;
 
+import io.quorate.load.cli.members.MemberFinder;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.node.PeerEntry;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
-import io.quorate.ring.NodeDescriptor;
-import io.quorate.transport.grpc.GrpcTransport;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,29 +29,22 @@ public final class NodeScan implements AutoCloseable {
         void onDeadKey();
     }
 
-    private final Nodes nodes;
+    private final MemberFinder nodes;
     private final Placements placements;
     private final int writeQuorum;
-    private final List<NodeDescriptor> servers;
+
     private @Nullable Source first;
     private byte[] position = {};
 
     /**
-     * Prepares a scan, and takes ownership of the transport.
+     * Prepares a scan, and takes ownership of the finder.
      *
      * @param writeQuorum the W of the cluster's clients; a lower one that the nodes declare counts instead
-     * @param timeout for each page
      */
-    public NodeScan(
-            final GrpcTransport transport,
-            final List<NodeDescriptor> servers,
-            final KeyHash hash,
-            final int writeQuorum,
-            final Duration timeout) {
-        this.nodes = new Nodes(transport, timeout);
+    public NodeScan(final MemberFinder nodes, final KeyHash hash, final int writeQuorum) {
+        this.nodes = nodes;
         this.placements = new Placements(List.of(hash));
         this.writeQuorum = writeQuorum;
-        this.servers = new ArrayList<>(servers);
     }
 
     /**
@@ -82,16 +72,12 @@ public final class NodeScan implements AutoCloseable {
     }
 
     private Source open() throws IOException {
-        nodes.closeCalls();
-        // The server that has told the ring may be the one that is behind.
-        Collections.rotate(servers, first == null ? 0 : -1);
+        nodes.disconnect();
         final List<String> states = new ArrayList<>();
         final Source found;
         try {
             found = RunningCluster.read(
                     nodes,
-                    servers,
-                    "--target",
                     placements,
                     rings -> RunningCluster.writeQuorumsOf(rings).reduce(writeQuorum, Math::min),
                     states::add);
@@ -109,10 +95,7 @@ public final class NodeScan implements AutoCloseable {
                 || !found.copies().get(0).mayShareClusterWith(first.copies().get(0))) {
             throw new IOException("the nodes belong to another cluster than at the start");
         }
-        found.newestRing().nodes().stream()
-                .filter(member -> !servers.contains(member))
-                .toList()
-                .forEach(servers::add);
+
         final Coverage coverage = new Coverage(found);
         if (!coverage.gaps().isEmpty()) {
             throw new IOException(Coverage.shareOf(coverage.gaps()) + " of the ring has no quorum of "

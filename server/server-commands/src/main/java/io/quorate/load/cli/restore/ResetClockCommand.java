@@ -2,9 +2,13 @@ package io.quorate.load.cli.restore;
 
 import io.quorate.QuorateClient;
 import io.quorate.engine.NodeStatus;
+import io.quorate.engine.internal.node.Reach;
+import io.quorate.load.cli.members.MemberAnswer;
+import io.quorate.load.cli.members.MemberFinder;
 import io.quorate.load.cli.option.ConnectionOptions;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.Numbers;
+import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.option.TransportKind;
 import io.quorate.load.cli.program.CommandFailure;
@@ -21,6 +25,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,18 +73,19 @@ public final class ResetClockCommand implements Callable<Integer> {
                     spec, "this command is for Quorate nodes: on Redis servers, use 'quorate purge' for each key");
         }
         try (QuorateClient client = target.connect(reach);
-                Nodes nodes = new Nodes(reach.grpcTransport(), CALL_TIMEOUT)) {
+                MemberFinder nodes = MemberFinder.beside(client, reach.grpcTransport(), CALL_TIMEOUT)) {
             NodeStatuses.await(client, reach.dialTimeout());
-            client.nodes().forEach(ResetClockCommand::requireSameClock);
-            final RingState state = nodes.ringOfAny(NodeStatuses.reachable(client.nodes()), "--target");
+            TargetCluster.membersOf(client).forEach(ResetClockCommand::requireSameClock);
+            final RingState state = nodes.ring();
             if (!state.former().isEmpty()) {
                 throw new IOException("the members are changing, which 'quorate cluster resume' ends");
             }
             final RingSnapshot ring =
                     RingSnapshot.of(state, client.replication().ring());
             final List<ResetMember> members = new ArrayList<>();
+            final Map<String, MemberAnswer> answers = nodes.find(ring.nodes());
             for (final NodeDescriptor node : ring.nodes()) {
-                members.add(ResetMember.connect(node, nodes.callsTo(node), state));
+                members.add(ResetMember.connect(node, Objects.requireNonNull(answers.get(node.name())), state));
             }
             reset(ring, members);
             return ExitCode.OK;
@@ -92,10 +99,14 @@ public final class ResetClockCommand implements Callable<Integer> {
     }
 
     private static void requireSameClock(final NodeStatus node) {
-        if (!node.connected() || node.clockOffsetMs().isEmpty()) {
+        if (!node.connected()
+                || node.lastProblem() != null
+                || node.clockOffsetMs().isEmpty()) {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT,
-                    node.name() + " does not answer, and all members are needed: start it; nothing was changed");
+                    node.name()
+                            + " does not answer, and all members are needed: start it, or from outside the cluster's network, "
+                            + Reach.FORWARD + " in --target; nothing was changed (" + NodeStatuses.text(node) + ")");
         }
         final long offsetMs = Math.abs(node.clockOffsetMs().getAsLong());
         if (offsetMs > MAX_OFFSET_MS) {
@@ -135,8 +146,9 @@ public final class ResetClockCommand implements Callable<Integer> {
             say("with a reset, fencing tokens go back to " + HybridLogicalClock.of(nowMs, 0)
                     + ": whatever checks them must forget the higher ones");
         }
-        if (isConfirmed) {
-            // Also if nothing is left: an earlier run may have ended before its last step.
+        say("TTLs that began while only the nodes were ahead are not found: see 'quorate atomic shorten-ttl --help'");
+        if (isConfirmed && (isAhead || mayBeUnfinished(members))) {
+            reset.announce();
             reset.run();
             // Versions within the limit were left, and would hide the next writes.
             Thread.sleep(HybridLogicalClock.DEFAULT_MAX_AHEAD_MS);
@@ -144,6 +156,16 @@ public final class ResetClockCommand implements Callable<Integer> {
         } else {
             say("nothing was changed" + (isAhead ? ". If the clocks are right, stop all clients, and add --yes" : ""));
         }
+    }
+
+    /** An earlier run may have left no record from the future, and still have ended before its last step. */
+    private static boolean mayBeUnfinished(final List<ResetMember> members) throws IOException {
+        for (final ResetMember member : members) {
+            if (member.calls().mayHaveOpenClockReset()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void say(final String line) {

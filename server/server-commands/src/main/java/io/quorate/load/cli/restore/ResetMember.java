@@ -1,5 +1,6 @@
 package io.quorate.load.cli.restore;
 
+import io.quorate.load.cli.members.MemberAnswer;
 import io.quorate.node.ClockResetStep;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.internal.reset.ClockReset;
@@ -15,10 +16,10 @@ record ResetMember(String name, RestoreCalls calls, RestoreCalls.Description des
         implements ClockReset.Member {
 
     /** Waits until the member votes. */
-    static ResetMember connect(final NodeDescriptor node, final RestoreCalls calls, final RingState ring)
+    static ResetMember connect(final NodeDescriptor node, final MemberAnswer answer, final RingState ring)
             throws IOException {
         try {
-            Nodes.ringOf(node, calls);
+            final RestoreCalls calls = answer.orElseThrow().calls();
             calls.write(ring, List.of());
             return new ResetMember(node.name(), calls, calls.describe(), ring);
         } catch (final IOException e) {

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.restore;
 
+import io.quorate.load.cli.members.MemberFinder;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.HashKeyFile;
 import io.quorate.load.cli.option.Numbers;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -121,20 +121,28 @@ public final class RestoreCommand implements Callable<Integer> {
                         .map(file -> HashKeyFile.read(spec, file))
                         .toList());
         try (Backups backups = new Backups();
-                Nodes oldNodes = from.servers().isEmpty() ? null : new Nodes(transportToOld(), timeout);
-                Nodes newNodes =
-                        ringSource == null && target == null ? null : new Nodes(tls.toNodes(DIAL_TIMEOUT), timeout)) {
+                MemberFinder oldNodes = from.servers().isEmpty()
+                        ? null
+                        : new MemberFinder(transportToOld(), from.servers(), RunningCluster.OPTION, null, timeout);
+                RingSource source = ringSource == null ? null : RingSourceOption.open(spec, ringSource);
+                MemberFinder newNodes = source == null && target == null
+                        ? null
+                        : new MemberFinder(
+                                tls.toNodes(DIAL_TIMEOUT),
+                                target == null ? List.of() : ServerList.parse(spec, "--target", target),
+                                "--target",
+                                source == null ? null : MemberFinder.historyIn(source),
+                                timeout)) {
             final List<Source> sources = oldNodes == null
                     ? sourcesOf(backups, placements)
                     : List.of(RunningCluster.read(
                             oldNodes,
-                            from.servers(),
-                            RunningCluster.OPTION,
                             placements,
                             states -> from.writeQuorum(RunningCluster.lowWriteQuorumOf(states)),
                             this::say));
-            try (Destination destination =
-                    newNodes == null ? null : new Destination(newNodes, ringToRestoreInto(newNodes), placements)) {
+            try (Destination destination = newNodes == null
+                    ? null
+                    : new Destination(newNodes, source == null ? newNodes.ring() : ringIn(source), placements)) {
                 return restore(sources, destination);
             }
         } catch (final IOException e) {
@@ -180,11 +188,8 @@ public final class RestoreCommand implements Callable<Integer> {
         return sources;
     }
 
-    private RingState ringToRestoreInto(final Nodes nodes) {
-        if (target != null) {
-            return nodes.ringOfAny(ServerList.parse(spec, "--target", target), "--target");
-        }
-        try (RingSource source = RingSourceOption.open(spec, Objects.requireNonNull(ringSource))) {
+    private static RingState ringIn(final RingSource source) {
+        try {
             final RingState ring = source.read();
             if (ring == null) {
                 throw new CommandFailure(

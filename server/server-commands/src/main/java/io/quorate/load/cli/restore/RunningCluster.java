@@ -1,5 +1,7 @@
 package io.quorate.load.cli.restore;
 
+import io.quorate.load.cli.members.MemberAnswer;
+import io.quorate.load.cli.members.MemberFinder;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.node.PeerEntry;
@@ -23,6 +25,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
@@ -47,33 +51,36 @@ final class RunningCluster {
     /**
      * Asks all members, and prints the state of each. Unreadable members are left out, and show up as missing coverage.
      *
-     * @param option how errors refer to the servers
      * @param writeQuorum chooses the W to assume, given what the nodes report
      */
     static Source read(
-            final Nodes nodes,
-            final List<NodeDescriptor> servers,
-            final String option,
+            final MemberFinder nodes,
             final Placements placements,
             final ToIntFunction<List<RingState>> writeQuorum,
             final Consumer<String> say) {
-        final RingState state = asPlaced(nodes.ringOfAny(servers, option));
+        final String option = nodes.option();
+        final RingState state = asPlaced(nodes.ring());
         final RingSnapshot ring = placements.of(state, "the cluster of " + option);
         final List<Copy> copies = new ArrayList<>();
         final List<RingState> reportedRings = new ArrayList<>(List.of(state));
         final Set<Order> orders = EnumSet.noneOf(Order.class);
+        final Map<String, MemberAnswer> answers = nodes.find(ring.nodes());
         for (final NodeDescriptor member : ring.nodes()) {
             try {
-                final RestoreCalls calls = nodes.callsTo(member);
-                final RingState own = Nodes.ringOf(member, calls);
+                final MemberAnswer.Found found =
+                        Objects.requireNonNull(answers.get(member.name())).orElseThrow();
+                final RestoreCalls calls = found.calls();
+                final RingState own = found.ring();
                 reportedRings.add(own);
                 requireVote(own, state);
                 final ClusterFacts cluster = own.cluster();
                 final RestoreCalls.Page first = calls.scan(FIRST, 1);
+                // A StorageNode without a StoreSync tells nothing of its cluster either.
+                final boolean predatesAtomicKeys = cluster == null && calls.isOfFirstRelease();
                 byte[] next = first.next();
                 // Skip keys with reserved names: an older release gives them other tokens, so they do not reveal the
                 // order.
-                while (cluster == null && next != null && AtomicNames.isReserved(next, 0, next.length)) {
+                while (predatesAtomicKeys && next != null && AtomicNames.isReserved(next, 0, next.length)) {
                     next = calls.scan(next, 1).next();
                 }
                 if (next != null) {
@@ -96,7 +103,7 @@ final class RunningCluster {
                                 nodes.timeout(),
                                 ring.epoch(),
                                 next != null,
-                                cluster == null));
+                                predatesAtomicKeys));
                 if (lacksDataOf(own, own.epoch())) {
                     copy.limitToFormerRanges();
                 }

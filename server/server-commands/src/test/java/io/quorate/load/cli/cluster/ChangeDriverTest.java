@@ -10,13 +10,13 @@ import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ringsource.RingSource;
-import io.quorate.testkit.FakeTransport;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -100,9 +100,7 @@ class ChangeDriverTest {
     }
 
     private ChangeDriver driver(final RingState... rings) {
-        final FakeTransport transport = new FakeTransport();
-        List.of(A, B, C, D).forEach(node -> transport.replica(node.address()).refuseDials("nobody is there"));
-        return new ChangeDriver(new Script(rings), transport, false, new PrintWriter(out));
+        return new ChangeDriver(new Script(rings), members -> Map.of(), false, new PrintWriter(out));
     }
 
     /** Other drivers publish these rings, one after each read; the last one stays. */

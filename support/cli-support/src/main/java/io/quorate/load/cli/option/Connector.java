@@ -2,6 +2,7 @@ package io.quorate.load.cli.option;
 
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
+import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.transport.Transport;
 import java.util.function.UnaryOperator;
@@ -14,6 +15,24 @@ public final class Connector {
 
     /** Connects. Closing the client also closes the transport, and so does a failure to connect. */
     public static QuorateClient connect(
+            final UnaryOperator<QuorateClientBuilder> servers,
+            final QuorateClientBuilder options,
+            final Transport transport,
+            final CommandSpec spec) {
+        final QuorateClient client = connectToFirst(servers, options, transport, spec);
+        // This command is the one that shows such a conflict.
+        if (!spec.name().equals("ring")) {
+            try {
+                TargetCluster.requireMeant(client);
+            } catch (final CommandFailure e) {
+                client.close();
+                throw e;
+            }
+        }
+        return client;
+    }
+
+    private static QuorateClient connectToFirst(
             final UnaryOperator<QuorateClientBuilder> servers,
             final QuorateClientBuilder options,
             final Transport transport,

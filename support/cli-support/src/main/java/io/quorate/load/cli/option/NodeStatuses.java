@@ -33,10 +33,10 @@ public final class NodeStatuses {
         return nodes.stream().sorted(Comparator.comparing(NodeStatus::name)).toList();
     }
 
-    /** {@return the Quorate nodes or Redis servers that are connected, by the addresses at which they were reached} */
+    /** {@return the Quorate nodes or Redis servers that have proved to be members, by the addresses at which they were reached} */
     public static List<NodeDescriptor> reachable(final Collection<NodeStatus> nodes) {
         return nodes.stream()
-                .filter(node -> node.connected() && !node.olderServer())
+                .filter(node -> node.connected() && node.lastProblem() == null && !node.olderServer())
                 .map(node -> new NodeDescriptor(node.name(), node.address(), 1, ""))
                 .toList();
     }
@@ -69,7 +69,7 @@ public final class NodeStatuses {
     public static boolean areHealthy(final QuorateClient client) {
         final RingHealth ring = client.ringHealth();
         return (ring.healthy() || String.valueOf(ring.problem()).startsWith(ClockHealth.OWN_CLOCK))
-                && client.nodes().stream()
+                && TargetCluster.membersOf(client).stream()
                         .allMatch(node -> node.connected() && node.lastProblem() == null && node.noVote() == null);
     }
 

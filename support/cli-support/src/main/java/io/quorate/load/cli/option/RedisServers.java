@@ -8,6 +8,7 @@ import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingConfig;
+import io.quorate.ring.RingState;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.Transport;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -161,6 +163,7 @@ public final class RedisServers {
     public record MemberChange(
             List<NodeDescriptor> added,
             List<NodeDescriptor> removed,
+            Map<NodeDescriptor, String> zones,
             List<NodeDescriptor> skipped,
             boolean isResumed) {}
 
@@ -170,6 +173,7 @@ public final class RedisServers {
             final MemberChange change,
             final @Nullable KeyHash keyedHash,
             final String durability,
+            final BiPredicate<RingState, List<NodeDescriptor>> approval,
             final Consumer<String> progress)
             throws InterruptedException {
         try (Env env = new SystemEnv("redis-members")) {
@@ -178,6 +182,8 @@ public final class RedisServers {
                             servers,
                             new RedisMembers.Change(
                                     change.added(), change.removed(), change.skipped(), change.isResumed()),
+                            change.zones(),
+                            approval,
                             progress);
         } catch (final IOException e) {
             throw failure(new IOException(

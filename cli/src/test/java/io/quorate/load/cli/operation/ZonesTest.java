@@ -1,0 +1,112 @@
+package io.quorate.load.cli.operation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.QuorateClient;
+import io.quorate.load.cli.Cli;
+import io.quorate.redis.TestRedis;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the commands say of zones, and of the failures that a cluster survives. */
+@Timeout(180)
+final class ZonesTest {
+
+    @TempDir
+    private Path temp;
+
+    private final List<TestRedis> servers = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        servers.forEach(TestRedis::close);
+    }
+
+    private Cli.Result cluster(final String line) {
+        return Cli.run(("cluster " + line + " --ring=file:" + temp.resolve("ring.json")).split(" ", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "add d:1 | % of the keys may lose their quorum with one zone: give a zone to d:1",
+                "add --zone=x d:1 | ^$",
+                "add --zone=x a:1 | ^$",
+                "add a:1 | ^$",
+                "replace a:1 d:1 | ^$",
+                "add --zone=y a:1 | --zone=y is not applied.*in zone x.*quorate cluster rezone",
+                "add --weight=2 a:1 | --weight=2 is not applied.*quorate cluster reweight",
+                "replace --zone=y d:1 a:1 | --zone=y is not applied",
+                "replace --zone=y a:1 d:1 | about 100.0% of the keys",
+                "rezone y a:1 | about 100.0% of the keys",
+                "remove a:1 | when one member fails: it leaves 2 members, and a quorum needs 2",
+                "reweight --stopped a:1 2 | --stopped has no effect"
+            })
+    void shouldWarnOnlyWhenAChangeGivesUpSafetyOrIgnoresAnOption(final String change, final String warning) {
+        assertEquals(
+                "",
+                cluster("init --members=a:1,b:1,c:1 --zones=x,y,z --vnodes=8").err());
+
+        final Cli.Result result = cluster(change + " --dry-run").expect(0, "");
+
+        assertTrue(Pattern.compile(warning).matcher(result.err()).find(), result::toString);
+    }
+
+    @Test
+    void shouldWarnWhenANewClusterHasTooFewZones() {
+        cluster("init --members=a:1,b:1,c:1 --zones=x,x,y").expect(0, "warning: about 100.0% of the keys");
+    }
+
+    @Tag("slow")
+    @Test
+    void shouldServeEveryKeyWithoutAZoneWhenRedisReplicasFollowTheAdvice() {
+        IntStream.range(0, 4).forEach(number -> servers.add(TestRedis.start()));
+        final String url = "quorate+redis://"
+                + servers.stream().limit(3).map(TestRedis::address).collect(Collectors.joining(",")) + "?timeout=20s";
+        final String target = "--target=" + url;
+        final String added = servers.get(3).address();
+        Cli.run("redis", "init", target, "--zones=x,y,z").expect(0, "a member");
+        Cli.run("redis", "add", target, "--dry-run", added).expect(0, "give a zone to " + added);
+        Cli.run("ring", target).expect(0, "members  3.*zones    every key survives");
+        try (QuorateClient client = QuorateClient.connect(url)) {
+            IntStream.range(0, 100).forEach(number -> {
+                client.put("k" + number, "plain");
+                client.atomic().put("k" + number, "atomic");
+            });
+        }
+
+        Cli.run("redis", "add", target, added).expect(0, "give a zone to " + added);
+        Cli.run("ring", target, "--json").expect(0, "\"survivesZoneLoss\":false");
+        Cli.run("redis", "add", target, "--zone=x", added).expect(0, "not applied.*quorate redis rezone");
+        Cli.run("redis", "rezone", target, "x", "127.0.0.1:1").expect(2, "is not a member");
+        assertEquals(
+                "",
+                Cli.run("redis", "rezone", target, "x", added)
+                        .expect(0, "epoch 3")
+                        .err());
+        Cli.run("ring", target).expect(0, "zone     " + added + "  x.*zones    every key survives");
+
+        servers.get(0).kill();
+        servers.get(3).kill();
+        try (QuorateClient client = QuorateClient.connect(url)) {
+            IntStream.range(0, 100).forEach(number -> {
+                assertEquals("plain", client.get("k" + number).text());
+                assertEquals("atomic", client.atomic().get("k" + number).text());
+            });
+        }
+        Cli.run("export", target).expect(0, "100 plain keys and 100 atomic keys");
+    }
+}
