@@ -147,6 +147,16 @@ class ForwardedPortsTest {
     }
 
     @Test
+    void shouldKeepToItsClusterWhenTheFirstAnswerIsOfAFormerMember() {
+        rig.seeds("laptop:4", "laptop:1", "laptop:2", "laptop:3");
+        serve(List.of("laptop:4"), List.of("d:1"), REMOTE);
+        serve(MEMBERS, MEMBERS, LOCAL);
+        start();
+
+        assertServesAt(PORTS);
+    }
+
+    @Test
     void shouldNameTheMembersAndTheFixWhenPortsAreMissing() {
         stop(PORTS.subList(1, 3));
         start();

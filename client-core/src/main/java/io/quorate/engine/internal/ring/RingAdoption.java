@@ -373,7 +373,9 @@ final class RingAdoption {
         if (problem == null) {
             members.trusted(store);
             node.arrived(choice.history() == null || choice.isOfSameHistory(state));
-            isInsideNetwork |= node.wasReachedAtOwnAddress();
+            // The ring has no address for a node that has left.
+            isInsideNetwork |= node.wasReachedAtOwnAddress()
+                    && Objects.requireNonNull(topology.get()).includes(node);
         }
         return problem;
     }

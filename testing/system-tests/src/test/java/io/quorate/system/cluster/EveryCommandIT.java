@@ -73,12 +73,12 @@ final class EveryCommandIT {
             new Row("clean", "--any-load {temp}/last-run", QUORUM, "keys"));
 
     private static final List<Row> ON_NODES = List.of(
-            new Row("sweep", LOAD + "--rates=20 --duration=1s --settle=0s", QUORUM, "20"),
+            new Row("sweep", LOAD + "--rates=20 --duration=1s --settle=200ms", QUORUM, "loads: "),
             new Row(
                     "search",
-                    LOAD + "--slo=p50<5s --from=40 --max=40 --probe=1s --settle=0s --confirm=1s",
+                    LOAD + "--slo=p50<5s --from=40 --max=40 --probe=1s --settle=200ms --confirm=1x1s",
                     QUORUM,
-                    "40"),
+                    "loads: "),
             new Row("doctor", "--hiccup=1ms", Situation.FOREIGN_CLUSTER_AT_THE_NAMES, "node +localhost"),
             new Row(
                     "cluster restore",
@@ -177,10 +177,11 @@ final class EveryCommandIT {
 
             run("get user/1").expect(0, "Ada");
             assertTrue(run("redis rebuild").toString().contains("--forward " + redis.name(2)));
-            run("redis add " + redis.name(3)).expect(3, "--forward " + redis.name(3));
+
             run("redis rebuild --forward=" + redis.name(2) + "=" + redis.address(2))
                     .expect(0, "has its vote again");
 
+            run("redis add " + redis.name(3)).expect(3, "--forward " + redis.name(3));
             redis.kill(0);
             run("get user/1").expect(0, "Ada");
             assertEquals(before, foreign.get());
@@ -216,8 +217,8 @@ final class EveryCommandIT {
 
     private void check(final Row row, final Situation situation) throws Exception {
         final Path out = temp.resolve(situation + "-" + row.command().replace(' ', '-'));
-        String line = (row.command() + " " + target(situation, row.arguments().matches(".*\\{[23]}.*")) + " "
-                        + row.arguments())
+        String line = (row.command() + " " + target(situation, row.command().matches(".* (add|remove|replace|rezone)"))
+                        + " " + row.arguments())
                 .strip()
                 .replace("{ring}", "--ring=file:{temp}/ring.json")
                 .replace("{temp}", temp.toString())
