@@ -58,4 +58,15 @@ public interface ReplyListener extends ClientListener {
             final String last,
             final long lastNs,
             final boolean complete) {}
+
+    /**
+     * Whether {@link #onReply} and {@link #onNoReply} also get the sends of operations on atomic keys. The client asks once. The time of a
+     * queued prepare includes its wait for its turn.
+     *
+     * @return false by default, since a listener may not know these kinds of requests
+     * @since 0.7.0
+     */
+    default boolean hearsAtomicKeys() {
+        return false;
+    }
 }

@@ -33,6 +33,7 @@ public final class GuardedListener implements ReplyListener {
     private final boolean silent;
     private final @Nullable ReplyListener replies;
     private final @Nullable TracingListener tracing;
+    private final boolean hearsAtomicKeys;
 
     public GuardedListener(final ClientListener delegate, final ClientMetrics metrics) {
         this.delegate = delegate;
@@ -40,6 +41,12 @@ public final class GuardedListener implements ReplyListener {
         this.silent = delegate == ClientListener.NONE;
         this.replies = delegate instanceof final ReplyListener listensToReplies ? listensToReplies : null;
         this.tracing = delegate instanceof final TracingListener traces ? traces : null;
+        this.hearsAtomicKeys = replies != null && replies.hearsAtomicKeys();
+    }
+
+    @Override
+    public boolean hearsAtomicKeys() {
+        return hearsAtomicKeys;
     }
 
     /** Whether there is no listener, so that the engine can skip work that only serves events. */

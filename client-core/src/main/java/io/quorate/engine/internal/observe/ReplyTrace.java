@@ -42,6 +42,13 @@ public final class ReplyTrace {
         isDecided = false;
     }
 
+    /** In place of {@link #begin}, for a phase of an operation on an atomic key. It has replies, but no decision of its own. */
+    public void beginPhase(final OperationKind kind) {
+        begin(null, null);
+        operation = listener.hearsAtomicKeys() ? kind : null;
+        isDecided = true;
+    }
+
     /** In place of {@link #begin}: continues the trace of a key that its chunk hands over. */
     public void continueFrom(final ReplyTrace before) {
         operation = before.operation;

@@ -229,7 +229,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     void describe(final byte newOperation, final long newAccountedBytes) {
         describeUntraced(newOperation, newAccountedBytes);
-        if (trace != null) {
+        if (trace != null && OperationCodes.isPhase(newOperation)) {
+            trace.beginPhase(OperationKind.of(newOperation));
+        } else if (trace != null) {
             trace.begin(newOperation > OperationCodes.DELETE ? null : OperationKind.of(newOperation), attachment);
             request.requestId(trace.requestIdOr(request.requestId()));
         }
