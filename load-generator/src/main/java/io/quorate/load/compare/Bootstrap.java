@@ -111,9 +111,12 @@ final class Bootstrap {
     /** Offsets a change by the widened distance from an interval's centre to its end. Times use the ratio, so that they never become negative. */
     private static double spread(
             final Metric metric, final double change, final double centre, final double end, final double wide) {
-        return metric.isTime()
-                ? (1 + change) * Math.pow((1 + end) / (1 + centre), wide) - 1
-                : change + wide * (end - centre);
+        if (metric.isTime()) {
+            return (1 + change) * Math.pow((1 + end) / (1 + centre), wide) - 1;
+        }
+        // Nothing can fall by more than all of it, and no share can rise by more.
+        return Math.max(
+                -1, Math.min(metric == Metric.ERRORS ? 1 : Double.POSITIVE_INFINITY, change + wide * (end - centre)));
     }
 
     /** The factor that widens the interval of a small sample; 0 if the sample is too small for any interval. */

@@ -1,6 +1,7 @@
 package io.quorate.load.compare;
 
 import io.quorate.load.report.JsonText;
+import io.quorate.load.verdict.Remark;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +21,7 @@ public final class ComparisonJson {
      * @param base folders of the base side
      * @param candidate folders of the candidate's side
      * @param ignored what was held against the comparison, and overridden
-     * @param remarks what the runs have found, and what they did not check
+     * @param evidence what the runs have found, and what they did not check
      * @param exitCode what the program will say
      * @return one object; members without a value are left out
      */
@@ -29,7 +30,7 @@ public final class ComparisonJson {
             final List<Path> base,
             final List<Path> candidate,
             final List<String> ignored,
-            final List<String> remarks,
+            final Evidence evidence,
             final int exitCode) {
         final Map<String, Object> members = new LinkedHashMap<>();
         members.put("schema", SCHEMA);
@@ -40,7 +41,8 @@ public final class ComparisonJson {
         members.put("base", runs(base, comparison.base()));
         members.put("candidate", runs(candidate, comparison.candidate()));
         members.put("mismatches", ignored);
-        members.put("remarks", remarks);
+        members.putAll(Remark.membersOf(evidence.remarks()));
+        members.put(Remark.TEXTS, evidence.lines());
         members.put(
                 "metrics",
                 comparison.metrics().stream().map(ComparisonJson::metric).toList());

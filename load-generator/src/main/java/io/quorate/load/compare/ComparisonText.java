@@ -95,6 +95,9 @@ public final class ComparisonText {
         if (!comparison.isDecided()) {
             return "no metric of --fail-if exists on both sides";
         }
+        if (regressions == 0 && inconclusive > 0) {
+            return inconclusive + " inconclusive, so a regression is not ruled out";
+        }
         return (regressions == 0 ? "no regression" : regressions == 1 ? "1 regression" : regressions + " regressions")
                 + (inconclusive == 0 ? "" : ", " + inconclusive + " inconclusive");
     }

@@ -6,9 +6,9 @@ import io.quorate.load.health.Stalls;
 import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
 import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Remark;
 import io.quorate.load.verdict.SavedVerdict;
 import io.quorate.load.verdict.Trouble;
-import io.quorate.load.warmup.Warmth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -123,17 +123,20 @@ public final class Evidence {
                                 Members.number(Members.object(run.json(), "generator"), "busyShare", 0) > BUSY_SHARE);
     }
 
+    /** {@return the remarks of all runs} */
+    public List<Remark> remarks() {
+        return runs.stream()
+                .flatMap(run ->
+                        SavedVerdict.remarksOf(run.json()).stream().map(remark -> remark.after(run.folder() + ": ")))
+                .toList();
+    }
+
     /** {@return a line for each side that had trouble, and for what the runs did not check} */
     public List<String> lines() {
         final List<String> lines = new ArrayList<>();
         describe("base runs", base, lines);
         describe("candidate runs", candidate, lines);
-        for (final RecordedRun run : runs) {
-            Stream.concat(
-                            Warmth.lines(Warmth.signsIn(run.json())).stream(),
-                            SavedVerdict.remarksOf(run.json()).stream())
-                    .forEach(remark -> lines.add(run.folder() + ": " + remark));
-        }
+        remarks().forEach(remark -> lines.add(remark.text()));
         lines.addAll(Gap.lines(both.notChecked()));
         return lines;
     }

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClosedPacer extends Sender {
 
+    private static final int FEW_ROUNDS = 10;
+
     private final ClosedOperations operations;
+    private final boolean awaitsLastEnd;
     private final boolean hasInserts;
     private final SlotPool pool;
     private final NanoClock clock;
@@ -49,9 +52,13 @@ final class ClosedPacer extends Sender {
         this.windowEndNs = startNs + plan.totalNs();
         this.share = LoadPlan.partOf(plan.ownOperations(), number, plan.pacers());
         this.lastSendNs = new AtomicLong(startNs);
+        this.awaitsLastEnd = plan.ownOperations() / FEW_ROUNDS < plan.maxInFlight();
         this.shareSentNs = startNs;
         this.isShareSent = share == 0;
         pool.window(measureNs, windowEndNs);
+        if (awaitsLastEnd) {
+            pool.leaveOutWarmup();
+        }
         pool.continueWith(this::sendFromCallback);
     }
 
@@ -102,7 +109,9 @@ final class ClosedPacer extends Sender {
         if (count == share) {
             // End the measurement now. Operations that complete while the pacer's thread wakes up would inflate the
             // rate.
-            pool.windowEndNs(sendNs);
+            if (!awaitsLastEnd) {
+                pool.windowEndNs(sendNs);
+            }
             shareSentNs = sendNs;
             isShareSent = true;
         }
@@ -121,6 +130,11 @@ final class ClosedPacer extends Sender {
     void giveUp(final long byNs) {
         // Nothing is due that has not been sent.
         isOver = true;
+    }
+
+    /** Whether the measurement lasts until the last operation ends. With few, much of the load would still be in flight at the last send. */
+    boolean awaitsLastEnd() {
+        return awaitsLastEnd;
     }
 
     /** When the last operation was sent; of several at about the same time, any. */

@@ -246,6 +246,7 @@ public final class LoadEngine {
         private final SlotPool pool;
         private final Thread thread;
         private long lastDueNs;
+        private boolean awaitsLastEnd;
 
         Lane(final Sender sender, final SlotPool pool, final int number) {
             this.sender = sender;
@@ -275,6 +276,9 @@ public final class LoadEngine {
                     inFlight = pool.inFlight();
                 }
                 pool.abandonAll();
+                if (awaitsLastEnd) {
+                    lastDueNs = startNs + Math.min(plan.totalNs(), pool.lastEndNs(lastDueNs) - startNs);
+                }
             } catch (final RuntimeException | Error failure) {
                 fault = failure;
                 if (sender instanceof ClosedPacer) {
@@ -297,7 +301,12 @@ public final class LoadEngine {
                 if (next == Sender.EXHAUSTED) {
                     // The plan of an open loop knows when its last operation is due.
                     if (sender instanceof ClosedPacer closed && plan.operations() != Long.MAX_VALUE) {
-                        endAt(closed.lastSendNs());
+                        awaitsLastEnd = closed.awaitsLastEnd();
+                        if (awaitsLastEnd) {
+                            lastDueNs = closed.lastSendNs();
+                        } else {
+                            endAt(closed.lastSendNs());
+                        }
                     }
                     return;
                 }

@@ -46,12 +46,15 @@ final class MultiGet {
         check.onEnd(plan.part(position), tokens[position], Outcome.OK, nowNs);
     }
 
-    /** Ends the gets that have brought no value. */
-    void onEnd(final Outcome outcome, final long nowNs) {
+    /** Ends the gets that have brought no value. Returns how many others there are. */
+    int onEnd(final Outcome outcome, final long nowNs) {
+        int foundCount = plan.parts();
         for (int i = 0; i < plan.parts(); i++) {
             if (!found[i]) {
+                foundCount--;
                 check.onEnd(plan.part(i), tokens[i], outcome.isSuccess() ? Outcome.ABSENT : outcome, nowNs);
             }
         }
+        return foundCount;
     }
 }

@@ -185,6 +185,9 @@ final class OperationSlot implements Target.Completion {
 
     @Override
     public void onLock(final boolean isAcquired) {
+        if (state == UNDER_WAY && measured) {
+            pool.countLock(isAcquired);
+        }
         if (state == UNDER_WAY && pool.check().onLock(plan, token, isAcquired, pool.nanoTime())) {
             plan.unlockNext();
         }
@@ -199,7 +202,10 @@ final class OperationSlot implements Target.Completion {
         if (plan.parts() == 0) {
             pool.check().onEnd(plan, token, outcome, nowNs);
         } else {
-            multiGet.onEnd(outcome, nowNs);
+            final int found = multiGet.onEnd(outcome, nowNs);
+            if (measured && outcome.isSuccess()) {
+                pool.countMultiGet(plan.parts(), found);
+            }
         }
         if (outcome.isSuccess() && plan.nextStep()) {
             final int unused = (int) USERS.getAndAdd(this, 1);

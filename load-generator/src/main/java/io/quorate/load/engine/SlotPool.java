@@ -4,6 +4,7 @@ import io.quorate.load.record.RunRecorder;
 import io.quorate.load.workload.OperationType;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,6 +42,7 @@ final class SlotPool {
     private final AtomicInteger inFlight = new AtomicInteger();
     private Predicate<OperationSlot> next = slot -> false;
     private int nextStack;
+    private boolean countsWarmup = true;
     private volatile @Nullable Thread waiter;
     private volatile long windowStartNs;
     private volatile long windowEndNs;
@@ -88,6 +90,11 @@ final class SlotPool {
     /** Offers each slot whose operation ends to a sender, which returns whether it has used it; before anything is sent. */
     void continueWith(final Predicate<OperationSlot> sender) {
         next = sender;
+    }
+
+    /** Operations of the warm-up that end in the measurement stand in for those that outlast it. This says that none does. */
+    void leaveOutWarmup() {
+        countsWarmup = false;
     }
 
     /** Ends the measurement before its time. */
@@ -186,7 +193,10 @@ final class SlotPool {
         final long endNs = slot.endNs();
         // No branch of its own for those that began in the warm-up: its first use would make the JVM discard this
         // method's optimised code, just as the measurement begins.
-        if (endNs - windowStartNs >= 0 && endNs - windowEndNs <= 0 && outcome.isSuccess()) {
+        if (endNs - windowStartNs >= 0
+                && endNs - windowEndNs <= 0
+                && outcome.isSuccess()
+                && (countsWarmup || slot.measured())) {
             recorder.countInWindow(type);
         }
         if (slot.measured()) {
@@ -202,6 +212,24 @@ final class SlotPool {
 
     void countFailedCondition() {
         recorder.countFailedCondition();
+    }
+
+    void countLock(final boolean isWon) {
+        recorder.locks().add(1, isWon ? 1 : 0);
+    }
+
+    void countMultiGet(final int asked, final int found) {
+        recorder.multiGetKeys().add(asked, found);
+    }
+
+    /** When the last operation has ended, if that was after a time; after {@link #abandonAll}. */
+    long lastEndNs(final long sinceNs) {
+        return sinceNs
+                + Arrays.stream(slots)
+                        .filter(OperationSlot::measured)
+                        .filter(slot -> slot.endNs() != 0)
+                        .mapToLong(slot -> slot.endNs() - sinceNs)
+                        .reduce(0, Math::max);
     }
 
     void continueOrGiveBack(final OperationSlot slot) {

@@ -71,6 +71,9 @@ final class ReportData {
                 .findings()
                 .forEach(findings::add);
         data.add("findings", findings);
+        final JsonArray remarks = new JsonArray();
+        SavedVerdict.remarksOf(json).forEach(remark -> remarks.add(remark.text()));
+        data.add("remarks", remarks);
         data.addProperty("lostNodes", lostNodes(json));
         data.add("notChecked", Members.array(json, "notChecked"));
         data.addProperty("timesHoldUpTo", Members.number(json, "timesHoldUpTo"));

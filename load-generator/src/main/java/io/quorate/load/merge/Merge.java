@@ -13,6 +13,7 @@ import io.quorate.load.report.TimelineLog;
 import io.quorate.load.report.Verdict;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;
+import io.quorate.load.verdict.RemarkKind;
 import io.quorate.load.warmup.Warmth;
 import io.quorate.load.workload.OperationType;
 import java.io.IOException;
@@ -254,9 +255,12 @@ public final class Merge {
                 operations,
                 status()));
         reasons().forEach(reason -> lines.add("  " + reason));
-        lines.addAll(Warmth.lines(MergedJson.signsOfWarmingUp(shards)));
+        final List<String> ofWarmth = Warmth.lines(MergedJson.signsOfWarmingUp(shards));
+        lines.addAll(ofWarmth);
         lines.addAll(MergedFailover.lines(shards, !verdict.result().notChecked().isEmpty()));
-        lines.addAll(MergedJson.remarks(shards));
+        MergedJson.remarks(shards).stream()
+                .filter(remark -> ofWarmth.isEmpty() || remark.kind() != RemarkKind.STILL_WARMING)
+                .forEach(remark -> lines.add(remark.text()));
         lines.addAll(MergedCheck.lines(shards));
         lines.addAll(ObjectiveText.lines(judged));
         lines.addAll(verdict.result().lines());

@@ -20,6 +20,7 @@ import io.quorate.load.report.RunSummary;
 import io.quorate.load.report.TargetText;
 import io.quorate.load.report.Verdict;
 import io.quorate.load.slo.ObjectiveResult;
+import io.quorate.load.verdict.Remark;
 import io.quorate.load.verdict.SavedVerdict;
 import io.quorate.load.warmup.Warmth;
 import java.time.Instant;
@@ -107,7 +108,7 @@ final class MergedJson {
         Stream.concat(Stream.of(CounterText.MEMBER), SavedVerdict.EXPIRING.stream())
                 .filter(name -> !sumOf(shards, name).isEmpty())
                 .forEach(name -> run.put(name, sumOf(shards, name)));
-        run.put(SavedVerdict.REMARKS, remarks(shards));
+        run.putAll(Remark.membersOf(remarks(shards)));
         shards.stream()
                 .filter(shard -> shard.json().has(SavedVerdict.NO_SPACE))
                 .findFirst()
@@ -126,8 +127,11 @@ final class MergedJson {
         return JsonText.of(run);
     }
 
-    static List<String> remarks(final Collection<Shard> shards) {
-        return named(shards, SavedVerdict::remarksOf);
+    static List<Remark> remarks(final Collection<Shard> shards) {
+        return shards.stream()
+                .flatMap(shard ->
+                        SavedVerdict.remarksOf(shard.json()).stream().map(remark -> remark.after(shard.name() + ": ")))
+                .toList();
     }
 
     private static List<String> named(final Collection<Shard> shards, final Function<JsonObject, List<String>> lines) {

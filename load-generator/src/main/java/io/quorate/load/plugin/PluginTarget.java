@@ -1,17 +1,12 @@
 package io.quorate.load.plugin;
 
-import io.quorate.target.Capabilities;
-import io.quorate.target.Eviction;
+import io.quorate.load.target.ForwardingTarget;
 import io.quorate.target.NodeListener;
 import io.quorate.target.NodeReporter;
-import io.quorate.target.Promise;
-import io.quorate.target.ServerSpace;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
 import io.quorate.target.TargetProvider;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -19,13 +14,14 @@ import java.util.function.Supplier;
  *
  * <p><b>Allocation.</b> Operations go to the plugin directly.
  */
-final class PluginTarget implements Target, NodeReporter {
+final class PluginTarget extends ForwardingTarget implements NodeReporter {
 
     private final Target target;
     private final TargetConfig config;
     private final ClassLoader loader;
 
     private PluginTarget(final Target target, final TargetConfig config, final ClassLoader loader) {
+        super(target);
         this.target = target;
         this.config = config;
         this.loader = loader;
@@ -62,65 +58,10 @@ final class PluginTarget implements Target, NodeReporter {
     }
 
     @Override
-    public Capabilities capabilities() {
-        return target.capabilities();
-    }
-
-    @Override
-    public Promise promise() {
-        return target.promise();
-    }
-
-    @Override
-    public Eviction eviction() {
-        return target.eviction();
-    }
-
-    @Override
-    public List<ServerSpace> space() {
-        return target.space();
-    }
-
-    @Override
-    public Map<String, String> facts() {
-        return target.facts();
-    }
-
-    @Override
-    public boolean hasCounters() {
-        return target.hasCounters();
-    }
-
-    @Override
-    public boolean hasLocks() {
-        return target.hasLocks();
-    }
-
-    @Override
-    public boolean hasRateLimits() {
-        return target.hasRateLimits();
-    }
-
-    @Override
-    public boolean hasTtls() {
-        return target.hasTtls();
-    }
-
-    @Override
-    public boolean hasMultiGets() {
-        return target.hasMultiGets();
-    }
-
-    @Override
     public void reportTo(final NodeListener listener) {
         if (target instanceof NodeReporter reporter) {
             reporter.reportTo(listener);
         }
-    }
-
-    @Override
-    public Call newCall(final Completion completion) {
-        return target.newCall(completion);
     }
 
     @Override

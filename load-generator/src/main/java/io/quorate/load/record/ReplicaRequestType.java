@@ -17,10 +17,18 @@ public enum ReplicaRequestType {
     VERSION,
 
     /** To store what a get has found elsewhere, before the get answers. */
-    WRITE_BACK;
+    WRITE_BACK,
+    /** The read of an atomic key. */
+    ATOMIC_GET,
+    /** The first phase of an atomic write. */
+    PREPARE,
+    /** The same with its wait behind rivals, or its withdrawal. */
+    QUEUED,
+    /** The second phase, or all of a set. */
+    ACCEPT;
 
     /** How many types there are. */
-    public static final int COUNT = 5;
+    public static final int COUNT = 9;
 
     private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

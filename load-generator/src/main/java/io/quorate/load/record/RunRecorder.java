@@ -34,6 +34,8 @@ public final class RunRecorder implements Recorded {
             new AtomicReferenceArray<>(OperationType.COUNT * Outcome.COUNT);
     private final LongAdder failedConditions = new LongAdder();
     private final LongAdder warmupSuccesses = new LongAdder();
+    private final Hits locks = new Hits();
+    private final Hits multiGetKeys = new Hits();
     private final Outages outages = new Outages();
     private Pace pace = new Pace(0, 0);
     private long busiestCount;
@@ -253,5 +255,15 @@ public final class RunRecorder implements Recorded {
     /** {@return how many compare-and-sets changed nothing} */
     public long failedConditions() {
         return failedConditions.sum();
+    }
+
+    /** {@return the measured locks that were tried and won} */
+    public Hits locks() {
+        return locks;
+    }
+
+    /** {@return the keys that successful, measured multi-gets have asked for and found} */
+    public Hits multiGetKeys() {
+        return multiGetKeys;
     }
 }

@@ -4,12 +4,10 @@ import io.quorate.load.engine.LoadResult;
 import io.quorate.load.health.HealthSummary;
 import io.quorate.load.record.Histograms;
 import io.quorate.load.record.Times;
-import io.quorate.target.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
-import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -27,11 +25,8 @@ final class SummaryTable {
     private static final int[] WIDTHS = {7, 9, 10, 13};
 
     private static final int LEFT_ALIGNED = 2;
-    private static final int MAX_EXAMPLE_CHARS = 400;
+
     private static final double MAX = 100;
-    private static final long BLOCKED_AT_LEAST_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** The cap is mentioned if it blocked at least this fraction of the measured time. */
-    private static final int BLOCKED_AT_LEAST_SHARE = 100;
 
     private final RunSummary summary;
     private final List<String> lines = new ArrayList<>();
@@ -62,7 +57,10 @@ final class SummaryTable {
         summary.operations().forEach(table::operation);
         table.align();
         table.legend();
-        summary.operations().forEach(table::notes);
+        for (final OperationSummary operation : summary.operations()) {
+            table.lines.addAll(OperationNotes.absent(operation));
+            table.lines.addAll(OperationNotes.failures(operation));
+        }
         table.counts();
         return table;
     }
@@ -144,54 +142,6 @@ final class SummaryTable {
         return mark + Times.ms(ns);
     }
 
-    private void notes(final OperationSummary operation) {
-        final String name = operation.type().label();
-        if (operation.absent() > 0) {
-            lines.add(String.format(Locale.ROOT, "%s: %,d found nothing", name, operation.absent()));
-        }
-        for (final OperationSummary.Failure failure : operation.failures()) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "%s failed: %,d %s, response p50 %s max %s ms%s",
-                    name,
-                    failure.count(),
-                    failure.outcome().label(),
-                    Times.ms(failure.response().getValueAtPercentile(PERCENTILES[0])),
-                    Times.ms(failure.response().getMaxValue()),
-                    example(failure)));
-        }
-        if (operation.unfinished() > 0) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "%s %s: %,d were sent but did not finish; the table includes their times so far",
-                    name,
-                    Outcome.UNFINISHED.label(),
-                    operation.unfinished()));
-        }
-        if (operation.unsent() > 0) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "%s %s: %,d were due but never sent; the table includes their times so far",
-                    name,
-                    Outcome.UNSENT.label(),
-                    operation.unsent()));
-        }
-    }
-
-    private static String example(final OperationSummary.Failure failure) {
-        final String example = failure.example();
-        if (example == null) {
-            return "";
-        }
-        final boolean isLong = example.length() > MAX_EXAMPLE_CHARS;
-        return "; the first: " + (isLong ? example.substring(0, MAX_EXAMPLE_CHARS) + "..." : example);
-    }
-
-    /** Whether the cap held back so much that it shows: a moment at the start of a burst does not. */
-    private static boolean isBlocked(final LoadResult result) {
-        return result.blockedNs() > Math.max(BLOCKED_AT_LEAST_NS, result.measuredNs() / BLOCKED_AT_LEAST_SHARE);
-    }
-
     private static String lateness(final Histogram lateness, final double percentile) {
         return lateness.getTotalCount() == 0 ? "-" : Times.ms(lateness.getValueAtPercentile(percentile));
     }
@@ -218,14 +168,7 @@ final class SummaryTable {
                 summary.failed(),
                 summary.unfinished(),
                 summary.unsent()));
-        if (isBlocked(result)) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "  the in-flight cap (%,d) was full for %s. Operations that were due had to wait, which counts in their response"
-                            + " times: the target is at its limit, or the cap is too low",
-                    summary.plan().maxInFlight(),
-                    Times.seconds(result.blockedNs())));
-        }
+        OperationNotes.cap(summary).forEach(line -> lines.add("  " + line));
     }
 
     private void generator() {

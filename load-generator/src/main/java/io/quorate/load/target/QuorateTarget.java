@@ -12,15 +12,14 @@ import io.quorate.load.record.ReplicaRecorder;
 import io.quorate.load.record.ReplicaSummary;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Counter;
-import io.quorate.ring.NodeSpace;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Outcome;
 import io.quorate.target.Promise;
 import io.quorate.target.ServerSpace;
+import io.quorate.target.ServerState;
 import io.quorate.target.Target;
 import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -66,21 +65,10 @@ public final class QuorateTarget implements Target, ReplicaView {
          * @param client the connected client
          * @param share which part of the keys each replica gets
          */
-        default List<ServerSpace> space(final QuorateClient client, final double share) {
-            final List<ServerSpace> limited = new ArrayList<>();
-            for (final NodeStatus node : client.nodes()) {
-                final NodeSpace space = node.space();
-                if (space != null
-                        && space.usedBytes() != NodeSpace.UNKNOWN
-                        && space.allowedBytes() != NodeSpace.UNKNOWN) {
-                    limited.add(new ServerSpace(
-                            node.name(),
-                            Math.max(0, space.allowedBytes() - space.usedBytes()),
-                            space.liveCount() == NodeSpace.UNKNOWN ? 1 : space.liveCount(),
-                            share));
-                }
-            }
-            return limited;
+        default List<ServerState> states(final QuorateClient client, final double share) {
+            return client.nodes().stream()
+                    .flatMap(node -> NodeStates.of(node, share).stream())
+                    .toList();
         }
 
         /** Stops what was started. Idempotent. */
@@ -178,8 +166,13 @@ public final class QuorateTarget implements Target, ReplicaView {
 
     @Override
     public List<ServerSpace> space() {
+        return ServerState.spaceOf(states());
+    }
+
+    @Override
+    public List<ServerState> states() {
         final double share = Math.min(1, (double) client().replication().ring().replicationFactor() / nodes().size());
-        return cluster.space(client(), share);
+        return cluster.states(client(), share);
     }
 
     @Override

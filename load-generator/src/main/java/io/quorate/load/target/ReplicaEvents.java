@@ -88,6 +88,11 @@ public final class ReplicaEvents implements ReplyListener {
     // ---- of replies
 
     @Override
+    public boolean hearsAtomicKeys() {
+        return true;
+    }
+
+    @Override
     public void onReply(final String node, final OperationKind operation, final byte request, final long latencyNs) {
         recorder.reply(node, requestType(operation, request), latencyNs);
     }
@@ -125,6 +130,10 @@ public final class ReplicaEvents implements ReplyListener {
         return switch (request) {
             case ReplicaRequest.READ -> ReplicaRequestType.GET;
             case ReplicaRequest.READ_VERSION -> ReplicaRequestType.VERSION;
+            case ReplicaRequest.READ_PAIR -> ReplicaRequestType.ATOMIC_GET;
+            case ReplicaRequest.PREPARE -> ReplicaRequestType.PREPARE;
+            case ReplicaRequest.QUEUED_PREPARE, ReplicaRequest.WITHDRAW -> ReplicaRequestType.QUEUED;
+            case ReplicaRequest.ACCEPT -> ReplicaRequestType.ACCEPT;
             case ReplicaRequest.REPAIR -> ReplicaRequestType.WRITE_BACK;
             default -> operation == OperationKind.DELETE ? ReplicaRequestType.DELETE : ReplicaRequestType.PUT;
         };

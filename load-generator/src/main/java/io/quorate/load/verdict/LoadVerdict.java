@@ -59,6 +59,16 @@ public record LoadVerdict(Map<Trouble, Long> troubles, List<Gap> notChecked, int
                 .with(Trouble.OTHER_WRITERS, found.overtaken() + found.hiddenWrites());
     }
 
+    /** {@return this with the troubles that remarks stand for} A stop was not in time if any server was harmed. */
+    public LoadVerdict withRemarks(final List<Remark> remarks) {
+        LoadVerdict all = this;
+        for (final Remark remark : remarks) {
+            final Trouble trouble = remark.kind().trouble();
+            all = trouble == null ? all : all.with(trouble, true);
+        }
+        return all.count(Trouble.HARM) > 0 ? all.without(Trouble.NO_SPACE) : all;
+    }
+
     /** {@return this with more that was not checked} */
     public LoadVerdict withGaps(final List<Gap> gaps) {
         return plus(new LoadVerdict(Map.of(), gaps, ALL_TIMES));

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.quorate.load.check.Gap;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.recorded.Members;
+import io.quorate.load.warmup.Warmth;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,17 +13,23 @@ public final class SavedVerdict {
     /** The members of the checks of keys that expire. */
     public static final List<String> EXPIRING = List.of("locks", "limits");
 
-    /** The member that has a run's remarks, as it has printed them. */
-    public static final String REMARKS = "remarks";
-
     /** The member that says why a load was stopped for lack of space. */
     public static final String NO_SPACE = "noSpace";
 
     private SavedVerdict() {}
 
     /** {@return what the run has remarked on beside its result} */
-    public static List<String> remarksOf(final JsonObject run) {
-        return Members.texts(run, REMARKS);
+    public static List<Remark> remarksOf(final JsonObject run) {
+        if (run.has(Remark.MEMBER)) {
+            return Members.objects(run, Remark.MEMBER).stream()
+                    .map(remark ->
+                            RemarkKind.ofLabel(Members.text(remark, "kind")).of(Members.text(remark, "text")))
+                    .toList();
+        }
+        return Stream.concat(
+                        RemarkKind.STILL_WARMING.ofEach(Warmth.lines(Warmth.signsIn(run))).stream(),
+                        RemarkKind.OTHER.ofEach(Members.texts(run, Remark.TEXTS)).stream())
+                .toList();
     }
 
     /** {@return the result of a run, of one shard, or of a merged run} */
@@ -61,6 +68,7 @@ public final class SavedVerdict {
                         objectivesOf(run)
                                 .map(objective -> Members.isTrue(objective, "passed"))
                                 .toList())
+                .withRemarks(remarksOf(run))
                 .withGaps(gapsOf(run))
                 .holdingUpTo(
                         status.equals("VALID") || status.equals("NONE")

@@ -23,6 +23,8 @@ public enum Trouble {
     OVERLOAD(ExitCode.FAILED, "the target fell behind"),
     /** The generator could not hold the rate. */
     INVALID_TIMES(ExitCode.RATE_NOT_HELD, "the times are not valid"),
+    /** Whoever has caused it, the load was stopped. */
+    HARM(ExitCode.FAILED, "stopped because a server lost data or refused writes"),
     /** The load was stopped to protect other keys. */
     NO_SPACE(ExitCode.FAILED, "stopped before a server was full"),
     /** By Ctrl-C. */
@@ -33,6 +35,12 @@ public enum Trouble {
     FAILURES(ExitCode.FAILED, "%,d operation%s did not succeed"),
     /** The same, where objectives decide. */
     TOLERATED_FAILURES(ExitCode.OK, "%,d operation%s did not succeed"),
+    /** The times are those of empty replies. */
+    NO_VALUES(ExitCode.OK, "reads found no value"),
+    /** The rate is not one of locks. */
+    REFUSED_LOCKS(ExitCode.OK, "most lock tries were refused"),
+    /** The times include waits in this program. */
+    HELD_BACK(ExitCode.OK, "slowed to protect a server"),
     /** The target may drop keys, but then they are not loaded. */
     MISSING_KEYS(ExitCode.FAILED, "%,d key%s missing that the checkpoint counts as written"),
     /** Just written, to a target that may lag. */

@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 public record Footprint(double keys, double bytes) {
     private static final int DRAWS = 10_000;
     private static final int LOCKS_AT_ONCE = 1_000;
-    private static final int DEVIATIONS = 4;
 
     /** {@return that of a load with at most so many operations} */
     public static Footprint of(final Workload workload, final boolean isPreloaded, final long operations) {
@@ -57,35 +56,15 @@ public record Footprint(double keys, double bytes) {
                         + others * written);
     }
 
-    /** {@return a generous bound on that of so many operations in a row} Long values may be far too rare for each to have one. */
-    public static Footprint ofBurst(final Workload workload, final int operations) {
+    /** {@return the mean length of a workload's values} */
+    public static double meanValueBytes(final Workload workload) {
         final Replay replay = workload.replay();
-        final double values = replay == null ? burstOf(workload.valueSizes(), operations) : burstOf(replay, operations);
-        final double count = operations;
-        return new Footprint(
-                count,
-                count * workload.keySize()
-                        + Math.min(values, count * workload.valueSizes().max()));
-    }
-
-    /** A trace may have all its longest values in a row. */
-    private static double burstOf(final Replay replay, final int operations) {
-        double bytes = 0;
-        for (final Lengths lengths : replay.valueLengths()) {
-            bytes += (double) lengths.sumOfGreatest(operations);
-            if (lengths.unknown() > 0) {
-                bytes += burstOf(replay.otherSizes(), (int) Math.min(operations, lengths.unknown()));
-            }
-        }
-        return bytes;
-    }
-
-    private static double burstOf(final ValueSizes sizes, final int operations) {
-        final double mean = meanOf(sizes);
-        // No distribution with this mean and these limits has a greater one.
-        final double variance = (sizes.max() - mean) * (mean - sizes.min());
-        // The longest value may be too rare to show in the mean.
-        return operations * mean + DEVIATIONS * Math.sqrt(operations * variance) + sizes.max();
+        return replay == null
+                ? meanOf(workload.valueSizes())
+                : replay.valueLengths().stream()
+                        .mapToDouble(lengths -> meanOf(lengths, meanOf(replay.otherSizes())))
+                        .max()
+                        .orElse(0);
     }
 
     private static double meanOf(final Lengths lengths, final double ofUnknown) {

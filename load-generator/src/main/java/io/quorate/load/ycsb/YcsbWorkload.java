@@ -64,7 +64,7 @@ public final class YcsbWorkload {
         this.properties = properties;
     }
 
-    /** {@return whether a value of {@code --workload} means a file} The name of a preset never does. */
+    /** {@return whether a value of {@code --workload} means a file} The name of a preset does only if {@link Preset#yieldsToFile}. */
     public static boolean isFile(final String workload) {
         try {
             if (Preset.yieldsToFile(workload)) {

@@ -35,11 +35,12 @@ const loadAt = (sweep, rate) => {
 
 const result = (sweep) => {
   const best = highestPassing(sweep);
+  const isClean = !sweep.findings?.length;
   const strip = el('div', 'strip',
-    badge(best ? 'good' : 'bad', (isAlone ? '' : sweep.name + ': ') + (best ? (isClosed ? 'highest throughput ' : 'highest passing rate ') + perSecond(best) : 'no passing rate'), true),
+    badge(!best ? 'bad' : isClean ? 'good' : 'warn', (isAlone ? '' : sweep.name + ': ') + (best ? (isClosed ? 'highest throughput ' : 'highest passing rate ') + perSecond(best) : 'no passing rate'), true),
     ...(sweep.loads.some((load) => load.timesHoldUpTo < 100) ? [badge('warn', 'some times may include stalls of the generator')] : []),
     ...(sweep.findings || []).map((text) => badge('warn', text)), badge(sweep.exitCode === 0 ? '' : 'bad', 'exit code ' + sweep.exitCode));
-  root.append(el('section', 'card verdict ' + (!best || sweep.exitCode === 4 ? 'bad' : sweep.exitCode === 0 ? 'good' : 'warn'), strip,
+  root.append(el('section', 'card verdict ' + (!best || sweep.exitCode === 4 ? 'bad' : sweep.exitCode === 0 && isClean ? 'good' : 'warn'), strip,
     sentence('A ' + sweep.kind + ' of ' + new Map(sweep.config).get('target') + (sweep.reason ? ': ' + sweep.reason : '')
       + '.'),
     ...(sweep.remarks || []).map((text) => sentence(text)),

@@ -61,7 +61,7 @@ const result = () => {
   if (exitCode !== undefined && exitCode !== null) {
     strip.append(badge(exitCode === 0 ? '' : 'bad', 'exit code ' + exitCode));
   }
-  section.append(strip);
+  section.append(strip, ...data.remarks.map((text) => sentence(text)));
   for (const gap of data.notChecked.filter(Boolean)) {
     section.append(sentence('Not checked: ' + gap.what + ' (' + (gap.count ? whole(gap.count) + ': ' : '') + gap.why + ').'));
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -234,5 +235,29 @@ class ComparisonTest {
                 .filter(compared -> compared.metric() == metric)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void shouldNotSayNoRegressionWhenItCannotDecide() {
+        final SimulatedRun server = new SimulatedRun(SECONDS, 300, 0.2, 0.5);
+
+        final String text = String.join("\n", ComparisonText.lines(compare(server.gets(1, 1), server.gets(2, 1))));
+
+        assertTrue(text.contains("inconclusive, so a regression is not ruled out"), text);
+        assertFalse(text.contains("no regression"), text);
+    }
+
+    @Test
+    void shouldLetNothingFallByMoreThanAllWhenRunsDifferWidely() {
+        final IntFunction<Map<String, Series>> at = rate -> new SimulatedRun(SECONDS, rate, 0.03, 0).gets(rate, 1);
+
+        final Comparison comparison = Comparison.of(
+                List.of(at.apply(1_000), at.apply(2_000), at.apply(3_000)),
+                List.of(at.apply(20), at.apply(100), at.apply(900)),
+                true,
+                Gate.parse(Gate.DEFAULT),
+                CONFIDENCE);
+
+        assertEquals(-1, metric(comparison, Metric.THROUGHPUT).least());
     }
 }

@@ -222,7 +222,7 @@ class LoadModesTest {
         final LoadPlan plan = plan("get=1", 1, 30_000)
                 .closed(true)
                 .maxInFlight(2)
-                .operations(3)
+                .operations(30)
                 .build();
         final List<Target.Completion> begun = new ArrayList<>();
         final long[] nowNs = {0};
@@ -236,14 +236,14 @@ class LoadModesTest {
         pacer.run();
         pacer.run();
 
-        for (int ended = 0; ended < 3; ended++) {
+        for (int ended = 0; ended < 30; ended++) {
             nowNs[0] += MS_NS;
             begun.get(ended).onDone(Outcome.OK, null);
         }
 
         assertEquals(Sender.EXHAUSTED, pacer.run());
-        assertEquals(MS_NS, pacer.lastSendNs());
-        assertEquals(1, recorder.succeededInWindow(OperationType.GET));
+        assertEquals(28 * MS_NS, pacer.lastSendNs());
+        assertEquals(28, recorder.succeededInWindow(OperationType.GET));
     }
 
     @Test

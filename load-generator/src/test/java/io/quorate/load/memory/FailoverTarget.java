@@ -2,8 +2,13 @@ package io.quorate.load.memory;
 
 import io.quorate.target.Capabilities;
 import io.quorate.target.Eviction;
+import io.quorate.target.NodeListener;
+import io.quorate.target.NodeReporter;
 import io.quorate.target.Outcome;
 import io.quorate.target.Promise;
+import io.quorate.target.ServerSignal;
+import io.quorate.target.ServerSpace;
+import io.quorate.target.ServerState;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import java.nio.ByteBuffer;
@@ -14,7 +19,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +41,15 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code shared}: at the failover, it takes the values of the server {@code rival}, as if that one's load ran here
  * </ul>
  */
-final class FailoverTarget implements Target {
+final class FailoverTarget implements Target, NodeReporter {
 
     private final List<String> words;
     private final Map<ByteBuffer, byte[]> primary;
     private final Map<ByteBuffer, byte[]> readable;
     private final Deque<Runnable> undo = new ArrayDeque<>();
     private int requests;
+    private int served;
+    private NodeListener nodes = NodeListener.NONE;
 
     FailoverTarget(final TargetConfig config) {
         words = List.of(config.text(MemoryProvider.FLAW).split("-", -1));
@@ -80,6 +91,36 @@ final class FailoverTarget implements Target {
     }
 
     @Override
+    public boolean hasLocks() {
+        return true;
+    }
+
+    /** With the word "watched", a server of 100 MB that holds other keys. Further words say what it signals once it has served a few requests. */
+    @Override
+    public synchronized List<ServerState> states() {
+        if (!words.contains("watched")) {
+            return List.of();
+        }
+        final Predicate<String> has = word -> words.contains(word) && served > 60;
+        final long free = has.test("fills") ? 0 : words.contains("tight") ? 20_000 : 100_000_000;
+        return List.of(new ServerState(
+                "memory:7",
+                new ServerSpace("memory:7", free, 1_000_000, 1),
+                ServerState.Accounting.DATA_AND_BUFFERS,
+                0,
+                ServerSignal.listOf(
+                        Map.of("evicted keys", has.test("evicts") ? 7L : 2L),
+                        Map.of(),
+                        words.contains("alarmed") ? List.of("NOSPACE") : List.of(),
+                        has.test("crowded") ? List.of("too many clients") : List.of())));
+    }
+
+    @Override
+    public void reportTo(final NodeListener listener) {
+        nodes = listener;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         return new MapCall(completion);
     }
@@ -88,6 +129,10 @@ final class FailoverTarget implements Target {
         // What a run writes and reads around its load comes from other threads.
         final boolean isOfLoad = Thread.currentThread().getName().startsWith("quorate-pacer");
         requests += isOfLoad ? 1 : 0;
+        served++;
+        if (isOfLoad && words.contains("limps")) {
+            nodes.onFailure("memory:7", true);
+        }
         if (isOfLoad && (words.contains("refuses") || (words.contains("flaky") && requests % 20 == 0))) {
             return Outcome.REFUSED;
         }
@@ -124,7 +169,10 @@ final class FailoverTarget implements Target {
 
         private void answer(final Supplier<Outcome> request) {
             final Outcome outcome = serve(request);
-            completion.onDone(outcome, outcome.isSuccess() ? null : "failing over");
+            final Executor later = words.contains("slow")
+                    ? CompletableFuture.delayedExecutor(30, TimeUnit.MILLISECONDS)
+                    : Runnable::run;
+            later.execute(() -> completion.onDone(outcome, outcome.isSuccess() ? null : "failing over"));
         }
 
         @Override
@@ -186,6 +234,19 @@ final class FailoverTarget implements Target {
         }
 
         /** A counter is as long as its number. */
+        @Override
+        public void lock(final byte[] key, final long owner, final long ttlMs) {
+            answer(() -> {
+                completion.onLock(!words.contains("taken"));
+                return Outcome.OK;
+            });
+        }
+
+        @Override
+        public void unlock(final byte[] key, final long owner) {
+            answer(() -> Outcome.OK);
+        }
+
         private int number(final byte[] key) {
             return primary.getOrDefault(ByteBuffer.wrap(key), new byte[0]).length;
         }

@@ -44,6 +44,16 @@ public interface Target extends AutoCloseable {
     }
 
     /**
+     * Like {@link #space}, which it calls by default, but also tells of evictions, alarms and other limits. Ask on a connection that carries no load.
+     *
+     * @return the servers that answer
+     * @since 0.7.0
+     */
+    default List<ServerState> states() {
+        return space().stream().map(ServerState::of).toList();
+    }
+
+    /**
      * Describes the servers, so that two runs can be compared. Nothing by default.
      *
      * @return texts by name, for example {@code version}, {@code persistence} and {@code replication}; no secrets

@@ -135,7 +135,7 @@ public final class RedisInfo {
         return Math.max(0, numberOf(field("used_memory")) - numberOf(field("mem_not_counted_for_evict")));
     }
 
-    private static long numberOf(final @Nullable String text) {
+    static long numberOf(final @Nullable String text) {
         return text != null && text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
     }
 }

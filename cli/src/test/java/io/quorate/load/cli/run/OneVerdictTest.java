@@ -148,17 +148,28 @@ class OneVerdictTest {
                 "load; run far/a; run away/b; load; load"
             })
     void shouldNotBlameAHealthyServerWhenAScriptRepeatsCommands(final String script) {
-        final String servers = String.join(" ", plugin, KEYS, target("silent"));
-        for (final String step : script.split("; ", -1)) {
-            final String[] words = step.split(" ", -1);
-            expect(
-                    words.length > 2 ? words[2] : "0",
-                    null,
-                    switch (words[0]) {
-                        case "load" -> call("load", servers, out("load"));
-                        case "run" -> call("run --loaded --mix=get=2,put=2,delete=1", servers, SHORT, out(words[1]));
-                        default -> call(words[0], plugin, in(words[1]));
-                    });
+        for (final List<String> shards : List.of(List.of(""), List.of(" --shard=1/2", " --shard=2/2"))) {
+            final String servers = String.join(" ", plugin, KEYS, target("silent"));
+            for (final String step : script.split("; ", -1)) {
+                final String[] words = step.split(" ", -1);
+                for (final String shard : shards) {
+                    final String folder =
+                            shards.size() + "/" + (words.length > 1 ? words[1] : "load") + shards.indexOf(shard);
+                    expect(
+                            words.length > 2 ? words[2] : "0",
+                            null,
+                            switch (words[0]) {
+                                case "load" -> call("load", servers + shard, out(folder));
+                                case "run" ->
+                                    call(
+                                            "run --loaded --mix=get=2,put=2,delete=1",
+                                            servers + shard,
+                                            SHORT,
+                                            out(folder));
+                                default -> call(words[0], plugin, in(folder));
+                            });
+                }
+            }
         }
     }
 

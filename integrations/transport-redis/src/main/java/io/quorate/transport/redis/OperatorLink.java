@@ -52,11 +52,29 @@ final class OperatorLink implements RedisListener {
     /** Sends commands together, and reads their replies; returns what the last one said. An error in any of them is an exception. */
     <T> T ask(final Consumer<RespWriter> commands, final int replies, final Function<RespReply, T> reader)
             throws IOException, InterruptedException {
-        final Question<T> question = new Question<>(commands, replies, reader);
-        if (!connection().send(question, replies, System.nanoTime() + Operator.TIMEOUT_NS)) {
+        return send(new Question<>(commands, replies, reader), Operator.TIMEOUT_NS);
+    }
+
+    private <T> T send(final Question<T> question, final long timeoutNs) throws IOException, InterruptedException {
+        if (!connection().send(question, question.missing, System.nanoTime() + timeoutNs)) {
             throw failure("the connection was lost", null);
         }
-        return await(question.answer, 2 * Operator.TIMEOUT_NS);
+        return await(question.answer, 2 * timeoutNs);
+    }
+
+    /** Unlike {@link #info}, it asks the server. */
+    RedisInfo currentInfo(final long timeoutNs) throws IOException, InterruptedException {
+        return send(
+                new Question<>(
+                        writer -> writer.encoded(RespWriter.encode(1, "INFO")),
+                        1,
+                        reply -> RedisInfo.parse(reply.text(0))),
+                timeoutNs);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a dial that fails leaves nothing to close
+    void close() {
+        connected.thenAccept(RedisConnection::close);
     }
 
     IOException failure(final String problem, final @Nullable Throwable cause) {

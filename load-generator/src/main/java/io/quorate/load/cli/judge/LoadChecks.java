@@ -13,11 +13,14 @@ import io.quorate.load.engine.Preload;
 import io.quorate.load.failover.CommandEnd;
 import io.quorate.load.failover.Failover;
 import io.quorate.load.failover.TimedCommand;
+import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.record.Outage;
 import io.quorate.load.report.CheckText;
 import io.quorate.load.report.CounterText;
 import io.quorate.load.report.ViolationLog;
 import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Remark;
+import io.quorate.load.verdict.RemarkKind;
 import io.quorate.load.verdict.SavedVerdict;
 import io.quorate.load.verdict.Trouble;
 import io.quorate.load.workload.Workload;
@@ -70,11 +73,14 @@ public final class LoadChecks {
             LoadVerdict verdict,
             @Nullable Failover failover,
             List<String> lines,
-            List<String> remarks,
+            List<Remark> remarks,
             Map<String, Object> sections) {
         /** {@return this verdict and that of the loads} A load that was stopped for space was not interrupted. */
         public LoadVerdict with(final LoadVerdict loads) {
-            return verdict.plus(verdict.count(Trouble.NO_SPACE) > 0 ? loads.without(Trouble.INTERRUPTED) : loads);
+            return verdict.plus(
+                    verdict.count(Trouble.NO_SPACE) + verdict.count(Trouble.HARM) > 0
+                            ? loads.without(Trouble.INTERRUPTED)
+                            : loads);
         }
     }
 
@@ -198,20 +204,21 @@ public final class LoadChecks {
     public Result finish(final Seen seen) throws InterruptedException {
         final Map<String, Object> sections = new LinkedHashMap<>();
         final List<String> lines = new ArrayList<>();
-        final List<String> remarks =
-                new ArrayList<>(CounterText.conditionLines(seen.failedConditions(), seen.answeredConditions()));
-        final String noSpace = session.spaceProblem();
-        LoadVerdict verdict = LoadVerdict.CLEAN.with(Trouble.NO_SPACE, noSpace != null);
+        final List<Remark> remarks = new ArrayList<>(RemarkKind.FAILED_CONDITIONS.ofEach(
+                CounterText.conditionLines(seen.failedConditions(), seen.answeredConditions())));
+        final Failover failover = failover(seen);
+        remarks.addAll(session.watch().finish());
+        sections.put(ServerWatch.MEMBER, session.watch().members());
+        final String noSpace = session.watch().problem();
+        LoadVerdict verdict = LoadVerdict.CLEAN.withRemarks(remarks);
         if (noSpace != null) {
             sections.put(SavedVerdict.NO_SPACE, noSpace);
             lines.add(noSpace);
-            remarks.add(noSpace);
         }
-        final Failover failover = failover(seen);
         if (failover != null) {
             verdict = verdict.plus(failover.verdict());
             sections.put(Failover.MEMBER, failover.members());
-            remarks.addAll(failover.outageLines());
+            remarks.addAll(RemarkKind.OUTAGE.ofEach(failover.outageLines()));
         }
         if (values != null) {
             final CheckSummary found = values.summary();

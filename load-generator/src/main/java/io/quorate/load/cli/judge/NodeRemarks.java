@@ -10,6 +10,8 @@ import io.quorate.load.report.ReplicaJson;
 import io.quorate.load.report.ReplicaTable;
 import io.quorate.load.report.SummaryText;
 import io.quorate.load.target.ReplicaView;
+import io.quorate.load.verdict.Remark;
+import io.quorate.load.verdict.RemarkKind;
 import io.quorate.target.NodeReporter;
 import io.quorate.target.Target;
 import java.util.ArrayList;
@@ -68,11 +70,12 @@ public final class NodeRemarks {
     }
 
     /** {@return a line for each node that had trouble} */
-    public List<String> remarks() {
+    public List<Remark> remarks() {
         return summary().nodes().stream()
                 .filter(node -> node.outageCount() + node.failures() > 0)
                 .map(node -> "node " + node.name() + ": " + Numbers.counted(node.outageCount(), "outage") + ", "
                         + Numbers.counted(node.failures(), "failed request"))
+                .map(RemarkKind.NODE_TROUBLE::of)
                 .toList();
     }
 

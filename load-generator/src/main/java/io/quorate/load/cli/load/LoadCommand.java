@@ -23,12 +23,14 @@ import io.quorate.load.cli.session.KeyReader;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.cli.session.PreloadProgress;
 import io.quorate.load.cli.session.SpaceGuard;
-import io.quorate.load.cli.session.SpaceWatch;
 import io.quorate.load.cli.session.TargetOpener;
 import io.quorate.load.cli.session.WriteGuard;
 import io.quorate.load.config.LaterOptions;
 import io.quorate.load.engine.Preload;
+import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Remark;
+import io.quorate.load.verdict.RemarkKind;
 import io.quorate.load.verdict.Trouble;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Capabilities;
@@ -47,6 +49,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
@@ -191,8 +194,18 @@ public final class LoadCommand implements Callable<Integer> {
         final KeySample keys = new KeySample(workload.keyCount(), shard.number(), shard.of(), sample);
         final TargetOpener opener =
                 new TargetOpener(spec, client, Math.max(maxInFlight, KeyReader.CONCURRENCY), progress::say);
-        try (Target connected = interruption.whileOpening(
-                () -> opener.open(name, workload), "interrupted before the first key was written")) {
+        try (Target opened = interruption.whileOpening(
+                        () -> opener.open(name, workload), "interrupted before the first key was written");
+                ServerWatch space = ServerWatch.start(
+                        opened,
+                        new ServerWatch.Traffic(
+                                workload,
+                                ServerWatch.Use.WRITES,
+                                Math.max(maxInFlight, KeyReader.CONCURRENCY),
+                                shard.of()),
+                        !keySpace.mayOverflow(),
+                        progress::say)) {
+            final Target connected = space.bound(opened);
             restartIfChanged(connected, workload, state, resolved, interruption);
             if (!keySpace.mayOverwrite()) {
                 new WriteGuard(connected, longestNs(), interruption::isRequested, shard.number(), shard.of())
@@ -200,12 +213,19 @@ public final class LoadCommand implements Callable<Integer> {
             }
 
             final LoadedValues judge = new LoadedValues(workload, state.writtenBelow());
-            try (SpaceWatch space = keySpace.mayOverflow() || state.isComplete()
-                    ? SpaceWatch.none()
-                    : new SpaceGuard(connected, longestNs(), interruption::isRequested).check(workload, true, 0, 0)) {
-                write(connected, workload, keys, state, interruption, space);
+            if (!state.isComplete() && !keySpace.mayOverflow()) {
+                new SpaceGuard(opened, space, longestNs(), interruption::isRequested).check(workload, true, 0);
             }
-            final int exitCode = readBack(connected, workload, judge, keys, state, interruption);
+            final long heldBack = space.heldBackCount();
+            final int ofReadBack;
+            final boolean hasHarmed;
+            try {
+                write(space.bound(opened), workload, keys, state, interruption, space);
+                ofReadBack = readBack(space.bound(opened), workload, judge, keys, state, interruption);
+            } finally {
+                hasHarmed = printRemarks(space, heldBack);
+            }
+            final int exitCode = hasHarmed && ofReadBack == ExitCode.OK ? ExitCode.FAILED : ofReadBack;
             println("seed: " + keySpace.seed());
             println("load: " + state.file() + ", exit code " + exitCode);
             if (exitCode == ExitCode.OK) {
@@ -213,6 +233,16 @@ public final class LoadCommand implements Callable<Integer> {
             }
             return exitCode;
         }
+    }
+
+    /** Returns whether a server has lost anything. A stop for lack of space is told as the command's error. */
+    private boolean printRemarks(final ServerWatch space, final long heldBackBefore) {
+        final List<Remark> ofServers = space.finish();
+        Stream.concat(space.heldBackSince(heldBackBefore).stream(), ofServers.stream())
+                .map(Remark::text)
+                .filter(line -> !line.equals(space.problem()))
+                .forEach(this::println);
+        return ofServers.stream().anyMatch(remark -> remark.kind() == RemarkKind.HARM);
     }
 
     /** A checkpoint holds only until another command changes its keys. */
@@ -305,7 +335,7 @@ public final class LoadCommand implements Callable<Integer> {
             final KeySample keys,
             final LoadCheckpoint state,
             final Interruption interruption,
-            final SpaceWatch space)
+            final ServerWatch space)
             throws InterruptedException {
         if (state.writtenBelow() > 0) {
             say(
@@ -330,7 +360,7 @@ public final class LoadCommand implements Callable<Integer> {
                         saver.begun();
                         shown.begun(key);
                     },
-                    () -> interruption.isRequested() || !space.admitsWrite());
+                    () -> interruption.isRequested() || space.problem() != null);
             shown.end();
             // If newer versions hid some writes, the checkpoint stays, so that those keys are written again.
             if (from < workload.keyCount()) {
@@ -352,8 +382,9 @@ public final class LoadCommand implements Callable<Integer> {
                 keys.own(),
                 preload.failures(),
                 outcome(preload)));
+        space.lookAtSignals();
         final String noSpace = space.problem();
-        if (noSpace != null) {
+        if (noSpace != null && from < workload.keyCount()) {
             throw new CommandFailure(ExitCode.USAGE, noSpace);
         }
         if (problem != null) {

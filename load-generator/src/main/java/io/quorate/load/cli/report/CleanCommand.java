@@ -8,6 +8,7 @@ import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.config.LaterOptions;
 import io.quorate.load.file.FileNames;
+import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.recorded.Members;
 import io.quorate.load.trace.Trace;
 import io.quorate.load.trace.TraceException;
@@ -137,9 +138,10 @@ public final class CleanCommand implements Callable<Integer> {
         final ValueSizes sizes = ValueSizes.parse(String.valueOf(saved.option("value-size")), Integer.MAX_VALUE);
         final IntPredicate isOwn = saved.ownKeys(spec);
         final IntPredicate runs = ownRuns(saved);
-        try (Target target = servers.open(saved, names)) {
+        try (Target target = servers.open(saved, names);
+                ServerWatch watch = servers.watch(target, sizes.max())) {
             final Eraser eraser = new Eraser(
-                    target,
+                    watch.bound(target),
                     servers.longestNs(),
                     runs,
                     length -> length >= sizes.min() && length <= sizes.max(),
@@ -193,18 +195,19 @@ public final class CleanCommand implements Callable<Integer> {
         final Replay replay = new Replay(
                 trace, Replay.BY_SCHEDULE, ValueSizes.fixed(0), !Boolean.parseBoolean(saved.option("no-preload")));
         final SavedRun.Shard shard = saved.shard(spec);
-        try (Target target = servers.open(
-                        saved,
-                        Workload.builder()
-                                .mix(Mix.parse("delete=1"))
-                                .keyCount(1)
-                                .valueSizes(ValueSizes.fixed(0))
-                                .ttlMs(saved.ttlMs())
-                                .build());
+        final Workload deletes = Workload.builder()
+                .mix(Mix.parse("delete=1"))
+                .keyCount(1)
+                .valueSizes(ValueSizes.fixed(0))
+                .ttlMs(saved.ttlMs())
+                .build();
+        try (Target target = servers.open(saved, deletes);
+                ServerWatch watch = servers.watch(target, (int) Math.max(
+                        trace.writtenLengths().max(), trace.firstLengths().max()));
                 ChangedKeys keys = new ChangedKeys(replay, shard.number(), shard.count())) {
             // Under its real name, a short value may be the application's.
             final Eraser eraser = new Eraser(
-                    target,
+                    watch.bound(target),
                     servers.longestNs(),
                     runs,
                     length -> trace.keyPrefix().endsWith(Replay.PREFIX),

@@ -143,7 +143,7 @@ public final class CompareCommand implements Callable<Integer> {
                     folders.subList(0, split),
                     folders.subList(split, folders.size()),
                     objections,
-                    evidence.lines(),
+                    evidence,
                     exitCode));
         } else {
             objections.forEach(objection -> err.println("quorate: overridden: " + objection));

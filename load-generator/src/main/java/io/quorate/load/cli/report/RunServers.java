@@ -7,6 +7,7 @@ import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.session.KeyReader;
 import io.quorate.load.cli.session.TargetOpener;
 import io.quorate.load.config.RecordedOptions;
+import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Target;
 import java.util.List;
@@ -85,5 +86,14 @@ final class RunServers {
                     spec, "the nodes of the run stopped with it: pass the servers that hold its keys with --target");
         }
         return TargetName.ofServers(spec, of, plugins);
+    }
+
+    /** Reads of long values can fill a server too. */
+    ServerWatch watch(final Target opened, final int longestValue) {
+        return ServerWatch.start(
+                opened,
+                new ServerWatch.Traffic(ServerWatch.Use.CLEANS_UP, 0, longestValue, KeyReader.CONCURRENCY, 1),
+                true,
+                spec.commandLine().getErr()::println);
     }
 }

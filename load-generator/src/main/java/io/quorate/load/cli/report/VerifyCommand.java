@@ -13,12 +13,15 @@ import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.cli.session.KeyReader;
+import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.report.RunFolder;
 import io.quorate.load.target.QuorateTarget;
 import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.SavedVerdict;
 import io.quorate.load.verdict.Trouble;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.PlannedOperation;
+import io.quorate.load.workload.ValueSizes;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Target;
 import java.io.IOException;
@@ -33,7 +36,6 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -81,8 +83,10 @@ public final class VerifyCommand implements Callable<Integer> {
         final Workload workload = workload(judge, saved.keyPrefix(), saved.ttlMs());
         final IntPredicate isChosen = saved.ownKeys(spec);
         final long startNs = System.nanoTime();
-        try (Target connected = servers.open(saved, workload)) {
-            final KeyReader reader = new KeyReader(connected, workload, KeyReader.judgedBy(judge), servers.longestNs());
+        try (Target connected = servers.open(saved, workload);
+                ServerWatch watch = servers.watch(connected, longestValue(saved))) {
+            final KeyReader reader =
+                    new KeyReader(watch.bound(connected), workload, KeyReader.judgedBy(judge), servers.longestNs());
             if (!reader.run(isChosen, () -> false)) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
@@ -92,7 +96,7 @@ public final class VerifyCommand implements Callable<Integer> {
             if (!(connected instanceof QuorateTarget) || saved.ttlMs() > 0) {
                 requireUnchanged(saved, judge.summary());
             }
-            return report(judge, reader, saved.option("mix"), System.nanoTime() - startNs);
+            return report(judge, reader, saved, System.nanoTime() - startNs);
         }
     }
 
@@ -105,6 +109,16 @@ public final class VerifyCommand implements Callable<Integer> {
                         run + " cannot be verified, because " + change
                                 + ": verify a run before anything else uses its keys");
             });
+        }
+    }
+
+    /** Only a hint for the first reads, so a folder need not tell it. */
+    private static int longestValue(final SavedRun saved) {
+        try {
+            return ValueSizes.parse(String.valueOf(saved.option("value-size")), Integer.MAX_VALUE)
+                    .max();
+        } catch (final IllegalArgumentException e) {
+            return 0;
         }
     }
 
@@ -153,7 +167,8 @@ public final class VerifyCommand implements Callable<Integer> {
                         + ": use the version that made the run");
     }
 
-    private int report(final ReadBack judge, final KeyReader reader, final @Nullable String mix, final long tookNs) {
+    private int report(final ReadBack judge, final KeyReader reader, final SavedRun saved, final long tookNs) {
+        final String mix = saved.option("mix");
         final CheckSummary summary = judge.summary();
         final PrintWriter out = spec.commandLine().getOut();
         out.println(String.format(
@@ -191,6 +206,7 @@ public final class VerifyCommand implements Callable<Integer> {
                 .withCheck(summary)
                 .with(Trouble.UNREAD_KEYS, reader.unread())
                 .withGaps(gaps);
+        SavedVerdict.remarksOf(saved.json()).forEach(remark -> out.println("in the run: " + remark.text()));
         verdict.lines().forEach(out::println);
         final List<Violation> violations = judge.violations();
         violations.stream().limit(MAX_SHOWN).map(ViolationText::of).forEach(out::println);

@@ -7,6 +7,7 @@ import io.quorate.load.cli.judge.CheckOptions;
 import io.quorate.load.cli.judge.ConflictCount;
 import io.quorate.load.cli.judge.InitialValues;
 import io.quorate.load.cli.judge.LoadChecks;
+import io.quorate.load.cli.judge.LoadRemarks;
 import io.quorate.load.cli.judge.NodeRemarks;
 import io.quorate.load.cli.judge.RunEvents;
 import io.quorate.load.cli.option.load.ConfigOptions;
@@ -49,7 +50,8 @@ import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.target.ReplicaView;
 import io.quorate.load.verdict.LoadVerdict;
-import io.quorate.load.verdict.SavedVerdict;
+import io.quorate.load.verdict.Remark;
+import io.quorate.load.verdict.RemarkKind;
 import io.quorate.load.warmup.Warmed;
 import io.quorate.load.warmup.Warming;
 import io.quorate.load.warmup.Warmth;
@@ -97,7 +99,7 @@ final class Run {
     private final KeySkew keySkew;
     private final RunRecorder recorder = new RunRecorder();
     private final RunEvents events = new RunEvents();
-    private final List<String> remarks = new ArrayList<>();
+    private final List<Remark> remarks = new ArrayList<>();
     private @Nullable LiveMetrics metrics;
     private boolean isMeasuring;
     private int judgement = ExitCode.OK;
@@ -172,7 +174,6 @@ final class Run {
                     plan.workload(),
                     firstValues == InitialValues.WRITTEN,
                     plan.closed() ? plan.operations() : plan.maxInsertingOperations(),
-                    plan.closed() ? plan.maxInFlight() : 0,
                     plan.shard(),
                     plan.shards());
             final InitialValues values = firstValues == InitialValues.LOADED ? checkLoaded(earlier) : firstValues;
@@ -204,8 +205,8 @@ final class Run {
     private InitialValues checkLoaded(final @Nullable EarlierWrites earlier) {
         final KeyHistory history = new KeyHistory(folder(), config::get);
         final Optional<String> change = history.afterLoad().or(() -> history.ofUnknownRun(earlier, loadRunNumber));
-        change.ifPresent(why -> remarks.add("--loaded counts as --no-preload, because " + why
-                + ": to check the first values, repeat quorate load"));
+        change.ifPresent(why -> remarks.add(RemarkKind.CHANGED_KEYS.of("--loaded counts as --no-preload, because " + why
+                + ": to check the first values, repeat quorate load")));
         return change.isPresent() ? InitialValues.UNKNOWN : InitialValues.LOADED;
     }
 
@@ -320,9 +321,10 @@ final class Run {
             report.alsoRecords(feed);
             report.generator(feed::columns);
             final ConflictCount conflicts = new ConflictCount(session);
+            final LoadRemarks ofLoad = new LoadRemarks(session.watch(), session.keepsValues());
             final LoadEngine engine = new LoadEngine(
                     warmed == null ? plan : plan.after(warmed.writeIds()),
-                    session.clients(),
+                    session.senders(),
                     checks.ofOperations(),
                     recorder,
                     SystemNanoClock.INSTANCE);
@@ -335,6 +337,7 @@ final class Run {
             timed.start(engine.startNs());
             final LoadResult result = engine.run(now -> {
                 conflicts.second(now);
+                ofLoad.second(now);
                 second(report, nodes, health, warmth, now);
                 if (metrics != null) {
                     metrics.update(now, checks.violations());
@@ -345,7 +348,8 @@ final class Run {
                     health.summary(),
                     warmth.end(warmed, result.measuredNs()),
                     recorder.outages(engine.startNs(), engine.startNs() + plan.warmupNs() + result.measuredNs()),
-                    ClientShares.of(plan, engine.succeededByClient(), conflicts.count()));
+                    ClientShares.of(plan, engine.succeededByClient(), conflicts.count()),
+                    ofLoad);
             return finish(report, session, checks, nodes, timed, ending);
         }
     }
@@ -374,7 +378,12 @@ final class Run {
 
     /** What is known when the load has ended. */
     private record Ending(
-            LoadResult result, HealthSummary health, Warmth warmth, List<Outage> outages, ClientShares clients) {}
+            LoadResult result,
+            HealthSummary health,
+            Warmth warmth,
+            List<Outage> outages,
+            ClientShares clients,
+            LoadRemarks remarks) {}
 
     private int finish(
             final RunReport report,
@@ -394,18 +403,16 @@ final class Run {
         final List<ObjectiveResult> judged = new ArrayList<>();
         final Observed observed = Observed.of(recorder, summary.seconds());
         objectives.forEach(objective -> judged.add(objective.judge(observed)));
-        final List<String> more = new ArrayList<>(Warmth.lines(warmth.signs()));
+        remarks.addAll(0, ending.remarks().finish(summary, recorder, warmth, ending.clients()));
         if (isCutShort(result)) {
-            remarks.add("--duration=" + config.get("duration") + " ended the load before --ops=" + plan.operations()
-                    + " were reached: raise it, or leave it out");
+            remarks.add(RemarkKind.CUT_SHORT.of("--duration=" + config.get("duration") + " ended the load before --ops="
+                    + plan.operations() + " were reached: raise it, or leave it out"));
         }
         if (plan.clients() > 1) {
             report.section(ClientShares.MEMBER, ending.clients().members());
-            remarks.add(ending.clients().line());
         }
         final ReplicaView replicas = session.replicas();
-        more.addAll(remarks);
-        more.addAll(nodes.describe(report::section, plan.warmupNs(), detail()));
+        final List<String> more = new ArrayList<>(nodes.describe(report::section, plan.warmupNs(), detail()));
         remarks.addAll(nodes.remarks());
         // Before the keys are read back, which is no part of the load.
         final Map<String, Object> client = replicas == null ? Map.of() : replicas.counters();
@@ -424,14 +431,13 @@ final class Run {
             final TraceReport traced =
                     new TraceReport(replay.trace(), session.target().hasTtls(), checks.followsValues());
             report.section(TraceReport.MEMBER, traced.members());
-            more.addAll(traced.lines());
-            remarks.addAll(traced.lines());
+            remarks.addAll(RemarkKind.TRACE.ofEach(traced.lines()));
         } else if (checks.followsValues()) {
             // verify makes keys from their indices, which a trace does not allow.
             report.file(RegisterCheck.FILE, checks::save);
         }
-        report.section(SavedVerdict.REMARKS, remarks);
-        final LoadVerdict verdict = found.with(summary.judgedBy(judged));
+        Remark.membersOf(remarks).forEach(report::section);
+        final LoadVerdict verdict = found.with(summary.judgedBy(judged)).withRemarks(remarks);
         if (!judged.isEmpty()) {
             report.section("objectives", ObjectiveText.members(judged));
             more.addAll(ObjectiveText.lines(judged));
@@ -440,8 +446,7 @@ final class Run {
         judgement = exitCode;
         final PrintWriter stdout = spec.commandLine().getOut();
         report.finish(summary, exitCode, client);
-        new SummaryText(summary, found.failover(), verdict, found.lines())
-                .lines(detail())
+        Remark.appendTo(new SummaryText(summary, found.failover(), verdict, found.lines()).lines(detail()), remarks)
                 .forEach(stdout::println);
         more.forEach(stdout::println);
         if (detail() == SummaryText.Detail.ALL) {

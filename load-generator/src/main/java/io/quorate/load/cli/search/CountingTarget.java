@@ -1,13 +1,9 @@
 package io.quorate.load.cli.search;
 
-import io.quorate.target.Capabilities;
-import io.quorate.target.Eviction;
+import io.quorate.load.target.ForwardingTarget;
 import io.quorate.target.Outcome;
-import io.quorate.target.Promise;
 import io.quorate.target.Target;
-import io.quorate.target.TargetException;
 import java.nio.ByteBuffer;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +12,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None per operation.
  */
-final class CountingTarget implements Target {
+final class CountingTarget extends ForwardingTarget {
 
     private final Target counted;
     private final AtomicLong underWay = new AtomicLong();
 
     CountingTarget(final Target counted) {
+        super(counted);
         this.counted = counted;
     }
 
@@ -30,63 +27,8 @@ final class CountingTarget implements Target {
     }
 
     @Override
-    public void connect() throws TargetException, InterruptedException {
-        counted.connect();
-    }
-
-    @Override
-    public Capabilities capabilities() {
-        return counted.capabilities();
-    }
-
-    @Override
-    public Promise promise() {
-        return counted.promise();
-    }
-
-    @Override
-    public Eviction eviction() {
-        return counted.eviction();
-    }
-
-    @Override
-    public Map<String, String> facts() {
-        return counted.facts();
-    }
-
-    @Override
-    public boolean hasCounters() {
-        return counted.hasCounters();
-    }
-
-    @Override
-    public boolean hasLocks() {
-        return counted.hasLocks();
-    }
-
-    @Override
-    public boolean hasRateLimits() {
-        return counted.hasRateLimits();
-    }
-
-    @Override
-    public boolean hasTtls() {
-        return counted.hasTtls();
-    }
-
-    @Override
-    public boolean hasMultiGets() {
-        return counted.hasMultiGets();
-    }
-
-    @Override
     public Call newCall(final Completion completion) {
         return new CountingCall(completion);
-    }
-
-    @Override
-    public void close() {
-        counted.close();
     }
 
     /** A call that is counted while its operation is in flight. */

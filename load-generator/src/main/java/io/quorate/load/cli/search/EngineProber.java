@@ -2,13 +2,13 @@ package io.quorate.load.cli.search;
 
 import io.quorate.load.cli.judge.ConflictCount;
 import io.quorate.load.cli.judge.LoadChecks;
+import io.quorate.load.cli.judge.LoadRemarks;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.engine.LoadEngine;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.LoadProgress;
 import io.quorate.load.engine.LoadResult;
 import io.quorate.load.engine.OperationCheck;
-import io.quorate.load.health.BusiestThread;
 import io.quorate.load.health.GeneratorHealth;
 import io.quorate.load.health.Stalls;
 import io.quorate.load.record.Outage;
@@ -23,8 +23,9 @@ import io.quorate.load.search.Prober;
 import io.quorate.load.search.SearchText;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.slo.ResponseTimes;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Remark;
 import io.quorate.load.warmup.Warmed;
-import io.quorate.load.warmup.Warmth;
 import io.quorate.load.warmup.WarmthWatch;
 import io.quorate.load.workload.Workload;
 import java.time.Duration;
@@ -68,7 +69,8 @@ final class EngineProber implements Prober {
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final long startNs = clock.nanoTime();
     private final List<Outage> outages = new ArrayList<>();
-    private final List<String> remarks = new ArrayList<>();
+    private final List<Remark> remarks = new ArrayList<>();
+    private List<String> lastFindings = List.of();
     private int number;
     private int usedClients;
 
@@ -88,7 +90,7 @@ final class EngineProber implements Prober {
             final Planner planner,
             final @Nullable Warmed warmed) {
         this.session = session;
-        this.clients = session.clients().stream().map(CountingTarget::new).toList();
+        this.clients = session.senders().stream().map(CountingTarget::new).toList();
         this.usedClients = clients.size();
         this.check = checks.ofOperations();
         this.planner = planner;
@@ -117,10 +119,7 @@ final class EngineProber implements Prober {
 
     @Override
     public ProbeResult probe(final double rate, final Duration measure, final EarlyStop stop) {
-        return run(
-                next(rate, measure, maxInFlight).build(),
-                stop,
-                remark -> remarks.add("at " + SearchText.rate(rate) + withClients() + ", " + remark));
+        return run(next(rate, measure, maxInFlight).build(), stop, found -> keep(SearchText.rate(rate), found));
     }
 
     /** Runs a closed loop, once nothing of earlier loads is in flight. */
@@ -129,7 +128,17 @@ final class EngineProber implements Prober {
         return run(
                 next(1, measure, inFlight).closed(true).build(),
                 (soFar, backlog) -> false,
-                remark -> remarks.add("at " + inFlight + " in flight" + withClients() + ", " + remark));
+                found -> keep(inFlight + " in flight", found));
+    }
+
+    private void keep(final String load, final List<Remark> found) {
+        found.forEach(remark -> remarks.add(remark.after("at " + load + withClients() + ", ")));
+        lastFindings = LoadVerdict.CLEAN.withRemarks(found).findings();
+    }
+
+    /** What the row of the last load must not hide. */
+    String caveat() {
+        return lastFindings.isEmpty() ? "" : " (" + String.join("; ", lastFindings) + ")";
     }
 
     private LoadPlan.Builder next(final double rate, final Duration measure, final int inFlight) {
@@ -142,10 +151,10 @@ final class EngineProber implements Prober {
                 .clients(usedClients);
     }
 
-    private ProbeResult run(final LoadPlan plan, final EarlyStop stop, final Consumer<String> onRemark) {
+    private ProbeResult run(final LoadPlan plan, final EarlyStop stop, final Consumer<List<Remark>> onRemarks) {
         final RunRecorder recorder = new RunRecorder();
         final WarmthWatch warmth = new WarmthWatch(plan, session::compilingNs);
-        final BusiestThread busiest = new BusiestThread();
+        final LoadRemarks ofLoad = new LoadRemarks(session.watch(), session.keepsValues());
         final ConflictCount conflicts = new ConflictCount(session);
         try (GeneratorHealth health = GeneratorHealth.start()) {
             final LoadEngine engine = new LoadEngine(plan, clients, check, recorder, clock);
@@ -158,7 +167,7 @@ final class EngineProber implements Prober {
                 conflicts.second(now);
                 second(plan, engine, recorder, now, stop);
                 health.sample();
-                busiest.sample();
+                ofLoad.second(now);
                 warmth.second(now, recorder.pace());
                 if (now.phase() == LoadProgress.Phase.WARMUP) {
                     health.reset();
@@ -173,10 +182,8 @@ final class EngineProber implements Prober {
             unanswered += summary.unanswered();
             failedConditions += recorder.failedConditions();
             answeredConditions += CounterText.answered(summary.operations());
-            Warmth.lines(warmth.end(warmed, result.measuredNs()).signs()).forEach(onRemark);
-            if (plan.closed()) {
-                busiest.limit(health.summary()).ifPresent(onRemark);
-            }
+            final ClientShares shares = ClientShares.of(plan, engine.succeededByClient(), conflicts.count());
+            onRemarks.accept(ofLoad.finish(summary, recorder, warmth.end(warmed, result.measuredNs()), shares));
             return new ProbeResult(
                     Observed.of(recorder, summary.seconds()),
                     invalid(summary.verdict()),
@@ -184,7 +191,7 @@ final class EngineProber implements Prober {
                     session.isStopped(),
                     summary.judgedBy(List.of()).timesHoldUpTo(),
                     Stalls.of(result.lateness()).plus(Stalls.of(health.summary().hiccups())),
-                    clients.size() > 1 ? ClientShares.of(plan, engine.succeededByClient(), conflicts.count()) : null);
+                    clients.size() > 1 ? shares : null);
         }
     }
 
@@ -205,7 +212,7 @@ final class EngineProber implements Prober {
         return workload.maxKeys(operations);
     }
 
-    List<String> remarks() {
+    List<Remark> remarks() {
         return remarks;
     }
 
@@ -246,8 +253,7 @@ final class EngineProber implements Prober {
         if (session.isStopped()) {
             return 0;
         }
-        final ProbeResult light =
-                run(next(rate, measure, maxInFlight).build(), (soFar, backlog) -> false, remark -> {});
+        final ProbeResult light = run(next(rate, measure, maxInFlight).build(), (soFar, backlog) -> false, found -> {});
         noiseNs = DRIFT_NS + (long) light.stalls().p99Ns();
         return ResponseTimes.percentile(light.observed(), null, MEDIAN);
     }

@@ -26,7 +26,7 @@ import io.quorate.load.search.Probe;
 import io.quorate.load.search.ProbeCsv;
 import io.quorate.load.search.SearchJson;
 import io.quorate.load.verdict.LoadVerdict;
-import io.quorate.load.verdict.SavedVerdict;
+import io.quorate.load.verdict.Remark;
 import io.quorate.load.verdict.Trouble;
 import io.quorate.load.warmup.Warming;
 import io.quorate.load.workload.Mix;
@@ -170,13 +170,9 @@ abstract class ProbeCommand implements Callable<Integer> {
                 ViolationLog violations = new ViolationLog(folder)) {
             final NodeRemarks nodes = new NodeRemarks(session, events);
             final CheckMode mode = check.mode(planned, session.target().promise(), options.target());
-            final EarlierWrites earlier = session.guard(
-                    planned,
-                    options.workload().isPreloaded(),
-                    (long) leastOperations(),
-                    closedLoops().isEmpty() ? 0 : maxInFlight(),
-                    0,
-                    1);
+            final EarlierWrites earlier =
+                    session.guard(planned, options.workload().isPreloaded(), (long) leastOperations(), 0, 1);
+
             final RunFacts facts =
                     new RunFacts(Version.number(), resolved, Environment.report(), session.described(planned));
             if (options.target().isLasting()) {
@@ -230,24 +226,19 @@ abstract class ProbeCommand implements Callable<Integer> {
         nodes.recorded().endInterval(interval -> {});
         final List<String> ofNodes = nodes.describe(shown.outcome::put, 0, SummaryText.Detail.BRIEF);
         final LoadChecks.Result found = checks.finish(prober.seen());
-        final LoadVerdict verdict = found.with(ofLoads);
-        shown.line(verdict.headline("result", verdict.doubtOfTimes()));
-        Stream.of(
-                        found.failover() == null
-                                ? List.<String>of()
-                                : found.failover().lines(),
-                        found.lines(),
-                        prober.remarks(),
-                        ofNodes)
+        final LoadVerdict verdict = found.with(ofLoads).withRemarks(prober.remarks());
+        final List<Remark> remarks = Stream.of(found.remarks(), prober.remarks(), nodes.remarks())
                 .flatMap(List::stream)
-                .forEach(shown::line);
+                .toList();
+        shown.line(verdict.headline("result", verdict.doubtOfTimes()));
+        final List<String> summary = new ArrayList<>(
+                found.failover() == null ? List.of() : found.failover().lines());
+        summary.addAll(found.lines());
+        Remark.appendTo(summary, remarks).forEach(shown::line);
+        ofNodes.forEach(shown::line);
         shown.outcome.putAll(found.sections());
         shown.outcome.put("keysUsed", prober.keysUsed());
-        shown.outcome.put(
-                SavedVerdict.REMARKS,
-                Stream.of(found.remarks(), prober.remarks(), nodes.remarks())
-                        .flatMap(List::stream)
-                        .toList());
+        shown.outcome.putAll(Remark.membersOf(remarks));
         return verdict;
     }
 

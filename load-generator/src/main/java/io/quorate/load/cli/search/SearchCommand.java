@@ -135,7 +135,10 @@ public final class SearchCommand extends ProbeCommand {
                             plan,
                             prober,
                             each -> shown.probe(
-                                    each, SearchText.line(number.incrementAndGet(), each) + SearchText.clients(each)))
+                                    each,
+                                    SearchText.line(number.incrementAndGet(), each)
+                                            + SearchText.clients(each)
+                                            + prober.caveat()))
                     .run();
             shown.outcome(SearchJson.members(result));
             SearchText.conclusion(result).forEach(shown::line);

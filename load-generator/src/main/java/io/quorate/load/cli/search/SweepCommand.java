@@ -131,7 +131,7 @@ public final class SweepCommand extends ProbeCommand {
             final boolean hasClients = options.clients().most() > 1;
             (rates == null ? SweepText.closedHeader(hasClients) : List.of(SweepText.header(hasClients)))
                     .forEach(shown::line);
-            final Consumer<Probe> show = each -> shown.probe(each, SweepText.row(each));
+            final Consumer<Probe> show = each -> shown.probe(each, SweepText.row(each) + prober.caveat());
             SweepResult result = new SweepResult(List.of(), null, false);
             for (final int clients : options.clients().counts()) {
                 prober.useClients(clients);

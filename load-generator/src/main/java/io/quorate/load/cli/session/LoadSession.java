@@ -13,6 +13,7 @@ import io.quorate.load.counter.Counters;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.engine.Preload;
+import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.report.TargetText;
 import io.quorate.load.target.QuorateTarget;
 import io.quorate.load.target.ReplicaView;
@@ -58,7 +59,8 @@ public final class LoadSession implements AutoCloseable {
     private final OpenClients clients;
     private final Target target;
     private final Compilers compilers;
-    private SpaceWatch space = SpaceWatch.none();
+    private final int maxInFlight;
+    private ServerWatch space = ServerWatch.none();
 
     /** Opens the target. */
     public LoadSession(
@@ -70,6 +72,8 @@ public final class LoadSession implements AutoCloseable {
             final TargetEvents events)
             throws InterruptedException {
         this.spec = spec;
+        this.maxInFlight = Math.max(maxInFlight, KeyReader.CONCURRENCY);
+
         this.name = options.target().text();
         this.kind = options.target().kind();
         this.isWarmupAuto = options.load().isWarmupAuto();
@@ -95,6 +99,11 @@ public final class LoadSession implements AutoCloseable {
     /** {@return all clients of the target} */
     public List<Target> clients() {
         return clients.all();
+    }
+
+    /** {@return the same clients, as a load has to use them} */
+    public List<Target> senders() {
+        return clients().stream().map(space::bound).toList();
     }
 
     /** {@return the target, by its first client} */
@@ -131,7 +140,7 @@ public final class LoadSession implements AutoCloseable {
     /** Runs an action when loads must end: at Ctrl-C, or before a server is full. */
     public void onStop(final Runnable action) {
         interruption.onRequest(action);
-        space.onFull(action);
+        space.onStop(action);
     }
 
     /** {@return whether loads must end} */
@@ -139,9 +148,9 @@ public final class LoadSession implements AutoCloseable {
         return interruption.isRequested() || space.problem() != null;
     }
 
-    /** {@return why they must end for lack of space, or null} */
-    public @Nullable String spaceProblem() {
-        return space.problem();
+    /** {@return what watches the servers, from {@link #guard} on} */
+    public ServerWatch watch() {
+        return space;
     }
 
     private void requireSpace() {
@@ -169,32 +178,53 @@ public final class LoadSession implements AutoCloseable {
             final Workload workload,
             final boolean isPreloaded,
             final long operations,
-            final int closedLoop,
             final int shard,
             final int shards)
             throws InterruptedException {
         final long timeoutNs = client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS;
+        if (!isLasting) {
+            return null;
+        }
+        space = ServerWatch.start(
+                target,
+                new ServerWatch.Traffic(
+                        workload,
+                        SpaceGuard.writes(workload, isPreloaded) ? ServerWatch.Use.WRITES : ServerWatch.Use.READS,
+                        maxInFlight,
+                        shards),
+                mustFit,
+                output::say);
         if (mustFit) {
-            space = new SpaceGuard(target, timeoutNs, interruption::isRequested)
-                    .check(workload, isPreloaded, operations, closedLoop);
+            new SpaceGuard(target, space, timeoutNs, interruption::isRequested)
+                    .check(workload, isPreloaded, operations);
             requireSpace();
         }
-        final WriteGuard guard = new WriteGuard(target, timeoutNs, interruption::isRequested, shard, shards);
-        if (isGuarded) {
-            return guard.check(workload, isPreloaded);
+        final WriteGuard guard =
+                new WriteGuard(space.bound(target), timeoutNs, interruption::isRequested, shard, shards);
+        try {
+            return isGuarded ? guard.check(workload, isPreloaded) : guard.look(workload);
+        } catch (final CommandFailure e) {
+            // Its reads may have found no room.
+            requireSpace();
+            throw e;
         }
-        return isLasting ? guard.look(workload) : null;
     }
 
     /** Writes this generator's keys of a workload. Fails with {@link CommandFailure}. */
     public Preload preload(final Workload workload, final int shard, final int shards) throws InterruptedException {
         final long startNs = System.nanoTime();
         final Preload preload = new Preload(
-                        workload, target, PRELOAD_CONCURRENCY, client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS)
+                        workload,
+                        space.bound(target),
+                        PRELOAD_CONCURRENCY,
+                        client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS)
                 .shard(shard, shards);
         final PreloadProgress shown = new PreloadProgress(System.err, output.style(), workload.preloadedKeys());
-        final String problem = preload.run(shown::begun, () -> interruption.isRequested() || !space.admitsWrite());
+        final String problem = preload.run(shown::begun, this::isStopped);
         shown.end();
+        if (problem != null) {
+            space.lookAtSignals();
+        }
         requireSpace();
         if (problem != null) {
             throw new CommandFailure(ExitCode.CANNOT_CONNECT, "the keys could not be written: " + problem);
@@ -246,7 +276,8 @@ public final class LoadSession implements AutoCloseable {
 
     /** {@return a reader of the workload's keys on this target} */
     public KeyReader keyReader(final Workload workload, final KeyReader.Judge judge) {
-        return new KeyReader(target, workload, judge, client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS);
+        return new KeyReader(
+                space.bound(target), workload, judge, client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS);
     }
 
     /** {@return how long the JIT compilers of this program and of the nodes that it started have worked} */
@@ -279,7 +310,7 @@ public final class LoadSession implements AutoCloseable {
         }
         output.say("warming until speed and JIT compilation are steady, for at most "
                 + TimeUnit.NANOSECONDS.toSeconds(warming.plan().totalNs()) + " s");
-        final Warmed warmed = warming.run(clients(), check, compilers::busyNs, this::onStop);
+        final Warmed warmed = warming.run(senders(), check, compilers::busyNs, this::onStop);
         requireSpace();
         if (interruption.isRequested()) {
             throw new CommandFailure(ExitCode.INTERRUPTED, INTERRUPTED_EARLY);

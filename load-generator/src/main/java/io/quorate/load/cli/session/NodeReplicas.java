@@ -3,7 +3,7 @@ package io.quorate.load.cli.session;
 import io.quorate.QuorateClient;
 import io.quorate.load.target.QuorateTarget;
 import io.quorate.metrics.ClientListener;
-import io.quorate.target.ServerSpace;
+import io.quorate.target.ServerState;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -17,6 +17,7 @@ final class NodeReplicas implements QuorateTarget.Cluster {
     private final QuorateTarget.Cluster connection;
     private final Supplier<QuorateClient> newWatcher;
     private boolean wasAsked;
+    private boolean isShared;
     private @Nullable QuorateClient watcher;
 
     NodeReplicas(final QuorateTarget.Cluster connection, final Supplier<QuorateClient> newWatcher) {
@@ -31,14 +32,17 @@ final class NodeReplicas implements QuorateTarget.Cluster {
 
     /** The first answer is fresh from the load's start. */
     @Override
-    public synchronized List<ServerSpace> space(final QuorateClient client, final double share) {
-        if (wasAsked
+    public synchronized List<ServerState> states(final QuorateClient client, final double share) {
+        if (isShared
                 && watcher == null
-                && connection.space(client, share).stream().anyMatch(node -> node.freeBytes() < AMPLE_BYTES)) {
+                && ServerState.spaceOf(connection.states(client, share)).stream()
+                        .anyMatch(node -> node.freeBytes() < AMPLE_BYTES)) {
             watcher = newWatcher.get();
         }
+        final List<ServerState> states = connection.states(Objects.requireNonNullElse(watcher, client), share);
+        isShared |= !wasAsked && ServerState.spaceOf(states).stream().anyMatch(node -> node.keyCount() != 0);
         wasAsked = true;
-        return connection.space(Objects.requireNonNullElse(watcher, client), share);
+        return states;
     }
 
     @Override

@@ -1,16 +1,26 @@
 package io.quorate.load.cli.session;
 
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.option.NodeStatuses;
+import io.quorate.load.cli.option.RedisReadings;
 import io.quorate.load.cli.option.RedisServers;
+import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.load.target.QuorateTarget;
 import io.quorate.metrics.ClientListener;
-import io.quorate.ring.NodeDescriptor;
+import io.quorate.target.ServerSignal;
 import io.quorate.target.ServerSpace;
-import java.util.ArrayList;
+import io.quorate.target.ServerState;
 import java.util.List;
 
 /** Redis servers as a load's replicas. Their client does not learn their space, so this asks them. */
-record RedisReplicas(QuorateTarget.Cluster connection, RedisServers servers) implements QuorateTarget.Cluster {
+final class RedisReplicas implements QuorateTarget.Cluster {
+    private final QuorateTarget.Cluster connection;
+    private final RedisReadings watch;
+
+    RedisReplicas(final QuorateTarget.Cluster connection, final RedisServers servers) {
+        this.connection = connection;
+        this.watch = servers.watch();
+    }
 
     @Override
     public QuorateClient connect(final ClientListener listener) throws InterruptedException {
@@ -18,20 +28,32 @@ record RedisReplicas(QuorateTarget.Cluster connection, RedisServers servers) imp
     }
 
     @Override
-    public List<ServerSpace> space(final QuorateClient client, final double share) {
-        final List<NodeDescriptor> members = client.nodes().stream()
-                .filter(node -> node.connected())
-                .map(node -> new NodeDescriptor(node.name(), node.address(), 1, ""))
-                .toList();
-        final List<ServerSpace> limited = new ArrayList<>();
+    public List<ServerState> states(final QuorateClient client, final double share) {
         try {
-            servers.readSpace(
-                    members,
-                    (member, freeBytes, keyCount) -> limited.add(new ServerSpace(member, freeBytes, keyCount, share)));
+            return watch.read(NodeStatuses.reachable(TargetCluster.membersOf(client))).stream()
+                    .map(told -> stateOf(told, share))
+                    .toList();
         } catch (final InterruptedException e) {
             // The load ends at its next wait.
             Thread.currentThread().interrupt();
+            return List.of();
         }
-        return limited;
+    }
+
+    private static ServerState stateOf(final RedisReadings.Reading told, final double share) {
+
+        return new ServerState(
+                told.member(),
+                told.freeBytes().isEmpty()
+                        ? null
+                        : new ServerSpace(told.member(), told.freeBytes().getAsLong(), told.keyCount(), share),
+                ServerState.Accounting.DATA_AND_BUFFERS,
+                0,
+                ServerSignal.listOf(told.losses(), told.troubles(), told.alarms(), told.warnings()));
+    }
+
+    @Override
+    public void close() {
+        watch.close();
     }
 }

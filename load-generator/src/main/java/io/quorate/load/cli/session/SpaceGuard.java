@@ -2,6 +2,7 @@ package io.quorate.load.cli.session;
 
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.workload.ChangedKeys;
 import io.quorate.load.workload.Footprint;
 import io.quorate.load.workload.OperationType;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Keeps a load from filling a server that holds other keys, which it would then evict, or whose writes it would refuse.
@@ -32,40 +34,56 @@ public final class SpaceGuard {
     private static final Footprint NOTHING = new Footprint(0, 0);
 
     private final Target target;
+    private final ServerWatch watch;
     private final long timeoutNs;
     private final BooleanSupplier isInterrupted;
 
     /** A read may take {@code timeoutNs}. */
-    public SpaceGuard(final Target target, final long timeoutNs, final BooleanSupplier isInterrupted) {
-        this.target = target;
+    public SpaceGuard(
+            final Target target, final ServerWatch watch, final long timeoutNs, final BooleanSupplier isInterrupted) {
+        this.target = watch.bound(target);
+        this.watch = watch;
         this.timeoutNs = timeoutNs;
         this.isInterrupted = isInterrupted;
     }
 
-    /** Refuses a load of so many operations if it does not fit by an estimate. Returns a watch of its real use, which the caller closes. A closed loop begins so many operations at once. */
-    public SpaceWatch check(
-            final Workload workload, final boolean isPreloaded, final long operations, final int closedLoop)
+    /** Whether a load changes anything. */
+    public static boolean writes(final Workload workload, final boolean isPreloaded) {
+        return isPreloaded
+                || workload.mix().included().stream()
+                        .anyMatch(type -> type != OperationType.GET && type != OperationType.MGET);
+    }
+
+    /** Refuses a load of so many operations if it does not fit by an estimate. */
+    public void check(final Workload workload, final boolean isPreloaded, final long operations)
             throws InterruptedException {
-        final List<ServerSpace> servers = target.space();
-        final double wanted = servers.isEmpty() ? 0 : spaceOf(Footprint.of(workload, isPreloaded, operations));
-        if (!isPreloaded
-                && workload.mix().included().stream()
-                        .allMatch(type -> type == OperationType.GET || type == OperationType.MGET)) {
-            return SpaceWatch.none();
-        }
+        final List<ServerSpace> servers = watch.atStart().stream()
+                .flatMap(state -> Stream.ofNullable(state.space())
+                        .map(space -> new ServerSpace(
+                                space.server(),
+                                space.freeBytes() + state.reusableBytes(),
+                                space.keyCount(),
+                                space.share())))
+                .toList();
+        final double wanted = servers.isEmpty() || !writes(workload, isPreloaded)
+                ? 0
+                : spaceOf(Footprint.of(workload, isPreloaded, operations));
         final double copies = servers.stream().mapToDouble(ServerSpace::share).sum();
         final long keyCount = servers.stream().mapToLong(ServerSpace::keyCount).sum();
-        if (servers.stream().noneMatch(server -> overflows(server, wanted))
-                && (keyCount == 0 || keyCount != Math.round(copies * workload.keyCount()))) {
-            return watch(servers, workload, closedLoop);
+        final boolean mayAllBeOwn = keyCount != 0 && keyCount == Math.round(copies * workload.keyCount());
+        if (!mayAllBeOwn && servers.stream().noneMatch(server -> overflows(server, wanted))) {
+            return;
         }
+        watch.allowLargeReads(mayAllBeOwn);
         // What the load overwrites frees its space. A sample cannot tell a few other keys from a part of the load's,
         // only from all of them.
         final Footprint present = present(workload);
         final boolean isCountExact = workload.replay() != null || present.keys() >= workload.keyCount();
         if (isCountExact && keyCount == Math.round(copies * present.keys())) {
-            return SpaceWatch.none();
+            watch.stopGuarding();
+            return;
         }
+        watch.allowLargeReads(false);
         final double more = wanted - spaceOf(present);
         for (final ServerSpace server : servers) {
             if (overflows(server, more)) {
@@ -81,19 +99,9 @@ public final class SpaceGuard {
                                 server.keyCount() > 0
                                         ? String.format(Locale.ROOT, " and holds %,d keys", server.keyCount())
                                         : " for it and all other keys",
-                                SpaceWatch.adviceOn(server)));
+                                ServerWatch.adviceOn(server)));
             }
         }
-        return watch(servers, workload, closedLoop);
-    }
-
-    private SpaceWatch watch(final List<ServerSpace> servers, final Workload workload, final int closedLoop) {
-        return SpaceWatch.start(
-                target::space,
-                servers,
-                (long) spaceOf(new Footprint(
-                        1, (double) workload.keySize() + workload.valueSizes().max())),
-                workload.mix().changesPlainKeys() ? (long) spaceOf(Footprint.ofBurst(workload, closedLoop)) : 0);
     }
 
     private static double spaceOf(final Footprint data) {

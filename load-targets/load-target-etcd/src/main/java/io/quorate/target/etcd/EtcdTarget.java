@@ -16,6 +16,7 @@ import io.quorate.etcd.rpc.StatusResponse;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
 import io.quorate.target.ServerSpace;
+import io.quorate.target.ServerState;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetEvents;
@@ -44,7 +45,7 @@ final class EtcdTarget implements Target {
 
     private final TargetConfig config;
     private final EtcdClient client;
-    private final EtcdSpace space;
+    private final EtcdWatcher watcher;
     private final boolean serializable;
     private final byte[] prefix;
     private volatile Map<String, String> facts = Map.of();
@@ -67,7 +68,7 @@ final class EtcdTarget implements Target {
                 config.passwordFile());
         this.client = new EtcdClient(
                 options, (server, connected) -> events.event(connected ? "connected" : "disconnected", server, null));
-        this.space = new EtcdSpace(client, options);
+        this.watcher = new EtcdWatcher(client, options);
     }
 
     @Override
@@ -129,7 +130,12 @@ final class EtcdTarget implements Target {
 
     @Override
     public List<ServerSpace> space() {
-        return space.read();
+        return ServerState.spaceOf(states());
+    }
+
+    @Override
+    public List<ServerState> states() {
+        return watcher.read();
     }
 
     @Override
@@ -149,6 +155,7 @@ final class EtcdTarget implements Target {
 
     @Override
     public void close() {
+        watcher.close();
         client.close();
     }
 

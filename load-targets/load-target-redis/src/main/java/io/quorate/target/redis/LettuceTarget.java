@@ -17,6 +17,7 @@ import io.quorate.target.Capabilities;
 import io.quorate.target.Eviction;
 import io.quorate.target.Promise;
 import io.quorate.target.ServerSpace;
+import io.quorate.target.ServerState;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
@@ -91,7 +92,7 @@ final class LettuceTarget implements Target {
             facts.add(known.facts());
             promises.add(known.promise());
             evictions.add(known.eviction());
-            if (known.space().isEmpty()) {
+            if (known.statesByOwnConnection().isEmpty()) {
                 limited.remove(known);
                 known.close();
             }
@@ -152,7 +153,14 @@ final class LettuceTarget implements Target {
 
     @Override
     public List<ServerSpace> space() {
-        return limited.stream().flatMap(server -> server.space().stream()).toList();
+        return ServerState.spaceOf(states());
+    }
+
+    @Override
+    public List<ServerState> states() {
+        return limited.stream()
+                .flatMap(server -> server.statesByOwnConnection().stream())
+                .toList();
     }
 
     @Override

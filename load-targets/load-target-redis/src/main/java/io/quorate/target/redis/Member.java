@@ -5,8 +5,10 @@ import io.quorate.redis.RedisServer;
 import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ final class Member {
     private final Function<TargetEvents, RedisLink> dial;
     private final List<RedisLink> links;
     private @Nullable RedisLink askLink;
+    private @Nullable RedisLink watchLink;
     private volatile boolean isSilent;
 
     Member(
@@ -63,6 +66,14 @@ final class Member {
         return askLink;
     }
 
+    /** Carries no load. */
+    synchronized RedisLink watchLink() {
+        if (watchLink == null) {
+            watchLink = dial.apply(TargetEvents.NONE);
+        }
+        return watchLink;
+    }
+
     /** Whether its last request got no reply. */
     boolean isSilent() {
         return isSilent;
@@ -76,8 +87,6 @@ final class Member {
 
     synchronized void close() {
         links.forEach(RedisLink::close);
-        if (askLink != null) {
-            askLink.close();
-        }
+        Stream.of(askLink, watchLink).filter(Objects::nonNull).forEach(RedisLink::close);
     }
 }

@@ -54,7 +54,7 @@ final class RedisLink implements RedisListener {
     private volatile @Nullable RedisConnection connection;
     private volatile String cause = "it has not answered the handshake";
     private volatile boolean closed;
-    private volatile boolean hasToldLimit;
+    private volatile boolean tellsItsState;
     private final long firstDeadlineNs;
 
     /** Whether the server has said why it cannot be used. A retry with a shorter handshake would only hide that reason. */
@@ -100,8 +100,9 @@ final class RedisLink implements RedisListener {
         }
     }
 
-    boolean hasToldLimit() {
-        return hasToldLimit;
+    /** A proxy may hang up on a question that it does not know. */
+    boolean tellsItsState() {
+        return tellsItsState;
     }
 
     boolean isDiallingFirst() {
@@ -143,7 +144,7 @@ final class RedisLink implements RedisListener {
         }
         final String before = process;
         process = info.field("run_id");
-        hasToldLimit = info.maxBytes() > 0;
+        tellsItsState = info.maxBytes() > 0 || info.field("evicted_keys") != null;
         if (role == Role.READABLE_MEMBER) {
             made.send(new Preamble(Preamble.READONLY), 1, System.nanoTime() + limits.dialNs());
         }

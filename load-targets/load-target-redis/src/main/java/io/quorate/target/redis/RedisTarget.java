@@ -8,6 +8,7 @@ import io.quorate.target.Capabilities;
 import io.quorate.target.Eviction;
 import io.quorate.target.Promise;
 import io.quorate.target.ServerSpace;
+import io.quorate.target.ServerState;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetEvents;
@@ -17,8 +18,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One server, and its replicas if gets go there. */
@@ -45,6 +48,9 @@ final class RedisTarget implements Target {
     private final List<RedisLink> writers = new ArrayList<>();
     private final List<RedisLink> readers = new ArrayList<>();
     private @Nullable RedisInfo info;
+
+    /** On a connection of the load, an answer would wait behind the very replies that fill the server. */
+    private volatile @Nullable RedisLink watcher;
 
     RedisTarget(
             final TargetConfig config, final RedisServer server, final int connections, final boolean replicaReads) {
@@ -170,7 +176,24 @@ final class RedisTarget implements Target {
 
     @Override
     public List<ServerSpace> space() {
-        return info == null ? List.of() : SpaceQuestion.ask(writers.get(0), server.address(), 1);
+        return ServerState.spaceOf(states());
+    }
+
+    @Override
+    public List<ServerState> states() {
+        if (info == null || !writers.get(0).tellsItsState()) {
+            return List.of();
+        }
+        final RedisLink link = Objects.requireNonNullElseGet(
+                watcher, () -> new RedisLink(threads, server, Role.MEMBER, limits, TargetEvents.NONE).open());
+        watcher = link;
+        return SpaceQuestion.ask(link, writers.get(0), server.address(), 1);
+    }
+
+    /** For a target that carries no load. */
+    List<ServerState> statesByOwnConnection() {
+        watcher = writers.get(0);
+        return states();
     }
 
     @Override
@@ -232,6 +255,7 @@ final class RedisTarget implements Target {
     public void close() {
         writers.forEach(RedisLink::close);
         readers.forEach(RedisLink::close);
+        Stream.ofNullable(watcher).forEach(RedisLink::close);
         threads.close();
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.target.NodeListener;
 import io.quorate.target.NodeReporter;
 import io.quorate.target.Promise;
 import io.quorate.target.ServerSpace;
+import io.quorate.target.ServerState;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
@@ -118,8 +119,15 @@ final class RoutedTarget implements Target, NodeReporter {
 
     @Override
     public List<ServerSpace> space() {
+        return ServerState.spaceOf(states());
+    }
+
+    @Override
+    public List<ServerState> states() {
         return routes.shards().stream()
+                .filter(shard -> routes.member(shard.primary()).link(0).tellsItsState())
                 .flatMap(shard -> SpaceQuestion.ask(
+                        routes.member(shard.primary()).watchLink(),
                         routes.member(shard.primary()).link(0),
                         shard.primary().address(),
                         (double) shard.slots().cardinality() / SlotHash.SLOT_COUNT)

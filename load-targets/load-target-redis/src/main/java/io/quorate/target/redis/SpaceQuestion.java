@@ -3,11 +3,14 @@ package io.quorate.target.redis;
 import io.quorate.redis.RedisCall;
 import io.quorate.redis.RedisFailure;
 import io.quorate.redis.RedisInfo;
+import io.quorate.redis.RedisPressure;
 import io.quorate.redis.RedisServer;
 import io.quorate.redis.RedisThreads;
 import io.quorate.redis.RespReply;
 import io.quorate.redis.RespWriter;
+import io.quorate.target.ServerSignal;
 import io.quorate.target.ServerSpace;
+import io.quorate.target.ServerState;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
@@ -54,19 +57,32 @@ final class SpaceQuestion extends RedisCall {
         }
     }
 
-    /** Blocks. Returns nothing if the server does not answer, or has no limit. */
-    static List<ServerSpace> ask(final RedisLink link, final String address, final double share) {
+    /** Blocks. Returns nothing if the server does not answer. A server at its {@code maxclients} can only be asked by the link of the load. */
+    static List<ServerState> ask(
+            final RedisLink link, final RedisLink ofLoad, final String address, final double share) {
+        final CompletableFuture<Boolean> dialled = new CompletableFuture<>();
+        link.afterFirstDial(System.nanoTime() + TIMEOUT_NS, () -> dialled.complete(true));
+        dialled.join();
         final SpaceQuestion question = new SpaceQuestion();
-        // A proxy may hang up on a question that it does not know.
-        if (!link.hasToldLimit() || !link.send(question, 1, System.nanoTime() + TIMEOUT_NS)) {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        if (!link.send(question, 1, deadlineNs) && !ofLoad.send(question, 1, deadlineNs)) {
             return List.of();
         }
         final RedisInfo told = RedisInfo.parse(question.answer
                 .completeOnTimeout("", TIMEOUT_NS, TimeUnit.NANOSECONDS)
                 .join());
-        return told.freeBytes().stream()
-                .mapToObj(free -> new ServerSpace(address, free, told.keyCount(), share))
-                .toList();
+        if (!told.isKnown()) {
+            return List.of();
+        }
+        final RedisPressure pressure = RedisPressure.of(told);
+        return List.of(new ServerState(
+                address,
+                told.freeBytes().isEmpty()
+                        ? null
+                        : new ServerSpace(address, told.freeBytes().getAsLong(), told.keyCount(), share),
+                ServerState.Accounting.DATA_AND_BUFFERS,
+                0,
+                ServerSignal.listOf(pressure.losses(), pressure.troubles(), pressure.alarms(), pressure.warnings())));
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.quorate.system.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.gson.JsonParser;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
@@ -120,6 +122,7 @@ class SharedServerIT {
                     "run --workload=locks --keys=200k --key-size=200 --closed=32 --warmup=0s --duration=200s --timeout=20s",
                     target);
             assertTrue(stopped.out().contains("result: stopped before a server was full"), stopped::toString);
+            assertTrue(stopped.out().contains("refuses the writes of caches from 60%"), stopped::toString);
         }
     }
 
@@ -146,7 +149,7 @@ class SharedServerIT {
 
     @ParameterizedTest
     @CsvSource({"'lognormal:256,8192', 2000, true", "'list:256*999,500000*1', 2000, true", "500000, 20, false"})
-    void shouldRunAClosedLoopOnlyWhenItsValuesInFlightFit(final String sizes, final int keys, final boolean fits)
+    void shouldSlowAClosedLoopWhenItsValuesInFlightDoNotFit(final String sizes, final int keys, final boolean fits)
             throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess redis =
@@ -156,8 +159,8 @@ class SharedServerIT {
                     "run --closed=64 --seed=1 --warmup=0s --duration=1s --timeout=20s --keys=" + keys + " --value-size="
                             + sizes,
                     "redis://" + redis.addresses().get(0));
-            assertEquals(fits ? ExitCode.OK : ExitCode.USAGE, result.exitCode(), result::toString);
-            assertEquals(!fits, result.err().contains("the operations in flight may need"), result::toString);
+            assertEquals(ExitCode.OK, result.exitCode(), result::toString);
+            assertTrue(fits || result.out().contains("the load was slowed"), result::toString);
             assertEquals("1", RedisServers.call(redis, "EXISTS session"));
         }
     }
@@ -177,6 +180,38 @@ class SharedServerIT {
             assertTrue(stopped.out().contains("stopped before a server was full"), stopped::toString);
             assertTrue(EtcdServers.call(etcd.addresses().get(0), "kv/put", "{\"key\":\"YQ==\"}", "")
                     .contains("revision"));
+        }
+    }
+
+    @Test
+    void shouldLeaveEtcdWritableWhenItsFileIsNearlyFullOfSmallGaps() throws Exception {
+        assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
+        try (ServerGroup etcd = EtcdServers.start(1, temp, "http", "--quota-backend-bytes=8000000")) {
+            final String address = etcd.addresses().get(0);
+            int revision = 1;
+            // Of every four values, one lasts.
+            while (JsonParser.parseString(EtcdServers.call(address, "maintenance/status", "{}", ""))
+                            .getAsJsonObject()
+                            .get("dbSize")
+                            .getAsLong()
+                    < 5_500_000) {
+                EtcdServers.call(
+                        address,
+                        "kv/put",
+                        "{\"key\":\"%04d\",\"value\":\"%s\"}"
+                                .formatted(revision % 16 < 4 ? revision : 0, "AAAA".repeat(10_000)),
+                        "");
+                revision++;
+            }
+            EtcdServers.call(address, "kv/compaction", "{\"physical\":true,\"revision\":" + revision + "}", "");
+
+            try (PluginRun run = PluginRun.start(
+                    temp, "etcd://" + address, "--keys=1", "--value-size=500000", "--duration=60s", "--timeout=20s")) {
+                final Cli.Result stopped = run.end();
+                assertTrue(stopped.toString().contains("the load was stopped"), stopped::toString);
+            }
+            assertFalse(
+                    EtcdServers.call(address, "maintenance/status", "{}", "").contains("NOSPACE"));
         }
     }
 }

@@ -230,17 +230,9 @@ public final class RedisServers {
         }
     }
 
-    /** Takes the space of a server. */
-    public interface SpaceVisitor {
-        /** The count is of the keys of all programs. */
-        void visit(String member, long freeBytes, long keyCount);
-    }
-
-    /** Visits the servers that answer and have a {@code maxmemory}. */
-    public void readSpace(final List<NodeDescriptor> servers, final SpaceVisitor visitor) throws InterruptedException {
-        for (final RedisSpace space : RedisSpace.of(servers, options)) {
-            visitor.visit(space.member(), space.freeBytes(), space.keyCount());
-        }
+    /** {@return a watch on the servers, which the caller closes} */
+    public RedisReadings watch() {
+        return new RedisReadings(options);
     }
 
     private static RedisDurability durability(final String text) {

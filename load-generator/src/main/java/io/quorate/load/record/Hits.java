@@ -1,0 +1,22 @@
+package io.quorate.load.record;
+
+import java.util.concurrent.atomic.LongAdder;
+
+/** Counts tries, and those that got what they wanted. <b>Threads.</b> Thread-safe. */
+public final class Hits {
+    private final LongAdder tries = new LongAdder();
+    private final LongAdder hits = new LongAdder();
+
+    public void add(final int tryCount, final int hitCount) {
+        tries.add(tryCount);
+        hits.add(hitCount);
+    }
+
+    public long tries() {
+        return tries.sum();
+    }
+
+    public long hits() {
+        return hits.sum();
+    }
+}

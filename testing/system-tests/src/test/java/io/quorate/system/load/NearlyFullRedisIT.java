@@ -1,0 +1,96 @@
+package io.quorate.system.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.load.cli.Cli;
+import io.quorate.redis.RedisInfo;
+import io.quorate.redis.TestRedis;
+import java.nio.file.Path;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Random loads on a Redis cache that holds an application's keys. */
+@Tag("slow")
+@Timeout(1_200)
+class NearlyFullRedisIT {
+    private static final int LOADS = Integer.getInteger("quorate.guard.loads", 20);
+    private static final int FOREIGN_KEYS = 5_000;
+    private static final int AMPLE_BYTES = 900_000_000;
+
+    @TempDir
+    private Path temp;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLoseNoForeignKeyAndStopOnlyWhenRoomIsShort(final boolean isAmple) throws Exception {
+        final long first = Long.getLong("quorate.seed", 88);
+        int measured = 0;
+        for (long seed = first; seed < first + LOADS; seed++) {
+            final SplittableRandom random = new SplittableRandom(seed);
+            try (TestRedis redis = TestRedis.start("--maxmemory-policy", "allkeys-lru")) {
+                redis.run(
+                        "EVAL",
+                        "for i = 1, " + FOREIGN_KEYS
+                                + " do redis.call('SET', 'app:' .. i, string.rep('x', 1000)) end return 1",
+                        "0");
+                final String load = loadOf(random) + " --seed=" + seed + " --target=redis://" + redis.address()
+                        + "?connections=" + pick(random, "1", "1", "4", "16");
+                final int room = isAmple ? AMPLE_BYTES : 1_500_000 << random.nextInt(5);
+                redis.run(
+                        "CONFIG",
+                        "SET",
+                        "maxmemory",
+                        Long.toString(RedisInfo.parse(redis.run("INFO")).usedBytes() + room));
+
+                final Cli.Result result =
+                        Cli.run((load + " --warmup=0s --duration=700ms --timeout=30s --progress=off --plugin-path="
+                                        + PluginRun.plugin("redis") + " --out=" + temp.resolve("run" + seed))
+                                .split(" ", -1));
+
+                final String told = "seed " + seed + ", " + room + " bytes free: " + load;
+                System.out.println(
+                        told + ": " + result.out().lines().findFirst().orElse("exit code " + result.exitCode()));
+                assertEquals("0", RedisInfo.parse(redis.run("INFO")).field("evicted_keys"), () -> told + "\n" + result);
+                final boolean isStopped = result.toString().contains("--allow-overflow");
+                assertTrue(isStopped ? !isAmple : result.out().contains("result: "), () -> told + "\n" + result);
+                measured += result.out().contains("result: ") ? 1 : 0;
+            }
+        }
+        assertTrue(measured > LOADS / 3, "only " + measured + " loads were run");
+    }
+
+    private static String loadOf(final SplittableRandom random) {
+        final String mix = pick(
+                random,
+                "get=1",
+                "mget:" + random.nextInt(2, 100) + "=1",
+                "put=1",
+                "get=1,put=1",
+                "mget:20=3,put=1,delete=1",
+                "rmw=1,increment=1",
+                "get=9,insert=1",
+                "get=1,lock=1,limit=1");
+        final String values = pick(
+                random,
+                "100 --keys=2000",
+                "4000 --keys=200",
+                "33000 --keys=30",
+                "300000 --keys=3",
+                "list:256*50,200000*1 --keys=200",
+                "lognormal:256,8192 --keys=500");
+        final String pace = random.nextInt(4) == 0
+                ? "--rate=2k --max-in-flight=128"
+                : "--ops=5k --closed=" + (1 << random.nextInt(8));
+        return "run --mix=" + mix + " --value-size=" + values + " " + pace + " --key-dist="
+                + pick(random, "uniform", "zipf:0.99");
+    }
+
+    private static String pick(final SplittableRandom random, final String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+}
