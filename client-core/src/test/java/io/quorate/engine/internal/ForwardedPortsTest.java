@@ -156,6 +156,58 @@ class ForwardedPortsTest {
         assertServesAt(PORTS);
     }
 
+    private void withoutVote(final String address, final UUID history) {
+        network.put(
+                address,
+                network.get(address)
+                        .withRoster(new Roster(1, Standing.ASKING, "", 1, List.of()))
+                        .withCluster(new ClusterFacts(history, 2)));
+    }
+
+    @Test
+    void shouldTakeNoHistoryFromANamesakeWhenTheFirstAnswerIsOfAnEmptyMember() {
+        nowhere = FakePeer.Dial.IGNORE;
+        stop(PORTS.subList(1, 3));
+        withoutVote("laptop:1", null);
+        serve(MEMBERS, MEMBERS, LOCAL);
+        rig.begin();
+        rig.env.advance(100 * Rig.MS);
+
+        forward();
+        List.copyOf(rig.transport.opened).stream()
+                .filter(peer -> PORTS.contains(peer.node.address()) && !peer.isConnected())
+                .forEach(FakePeer::connect);
+        runSeconds(120);
+
+        assertServesAt(PORTS);
+    }
+
+    @Test
+    void shouldFollowTheVotersWhenABalancerLeadsToAMemberOnAWrongDirectory() {
+        rig.seeds("laptop:1");
+        serve(MEMBERS, MEMBERS, REMOTE);
+        withoutVote("laptop:1", LOCAL);
+        withoutVote("a:1", LOCAL);
+        rig.begin();
+        runSeconds(5);
+
+        rig.put(Rig.KEY, "v").assertOk();
+    }
+
+    @Test
+    void shouldUseNoNamesakeWhenTheOnlyTunnelLeadsToAMemberWithoutAVote() {
+        rig.seeds("laptop:1");
+        serve(MEMBERS, MEMBERS, LOCAL);
+        withoutVote("laptop:1", REMOTE);
+        rig.begin();
+        for (int second = 0; second < 60; second++) {
+            runSeconds(1);
+            rig.put(Rig.KEY, "v");
+        }
+
+        assertFalse(rig.engine().ringHealth().healthy());
+    }
+
     @Test
     void shouldNameTheMembersAndTheFixWhenPortsAreMissing() {
         stop(PORTS.subList(1, 3));

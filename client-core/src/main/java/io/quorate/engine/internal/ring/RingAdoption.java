@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,7 +102,12 @@ final class RingAdoption {
         if (isAtSeed(node)) {
             seedAnswers.put(node.descriptor().address(), state);
         } else if (!isInsideNetwork && (choice.isOfOtherHistory(state) || lacksKnownHistory(node, state))) {
+            doubtSeedWithoutVote(state);
             return refuteNamesake(node, state, afterwards);
+        } else if (!isInsideNetwork && bringsUnbackedHistory(state)) {
+            final String problem = "no address of the URL has confirmed the history of node " + node.name();
+            node.trust().distrust(problem);
+            return problem;
         }
         if (takesSettingsOf(node, state)) {
             final String unfit = adoptSettings(state);
@@ -110,6 +116,40 @@ final class RingAdoption {
             }
         }
         return state.legacy() ? adoptLegacy(afterwards) : adoptQuorate(node, state, store, prepared, afterwards);
+    }
+
+    /** If the first seed has told no history, the other seeds decide it, not whoever answers at the members' names. */
+    private boolean bringsUnbackedHistory(final RingState state) {
+        final UUID history = ClusterChoice.historyOf(state);
+        if (history == null || choice.history() != null) {
+            return false;
+        }
+        final List<UUID> ofSeeds = seedAnswers.values().stream()
+                .filter(ClusterChoice::votes)
+                .flatMap(told -> Stream.ofNullable(ClusterChoice.historyOf(told)))
+                .toList();
+        return ofSeeds.isEmpty() ? !haveSeedsSettled() : !ofSeeds.contains(history);
+    }
+
+    /**
+     * A load balancer may have led to a member that runs on a wrong directory. So that member is dialled by its name. If it answers there,
+     * the names are valid here, and the members that vote may overrule it.
+     */
+    private void doubtSeedWithoutVote(final RingState objection) {
+        if (choice.isConfirmed() || !ClusterChoice.votes(objection) || !haveSeedsSettled()) {
+            return;
+        }
+        for (final Node first : members.all()) {
+            if (isAtSeed(first) && first.isServing()) {
+                first.trust().refute("it has no vote, and the other members' names lead to another history");
+                first.trust().clearStores();
+                first.askLater();
+            }
+        }
+    }
+
+    private boolean haveSeedsSettled() {
+        return members.all().stream().filter(this::isAtSeed).allMatch(Node::isSettled);
     }
 
     /** A member of an older release has no history, but this member has shown it at a seed. */
@@ -161,11 +201,7 @@ final class RingAdoption {
 
     FoundCluster found(final Topology current) {
         return new FoundCluster(
-                current.ring(),
-                choice.history(),
-                config.seeds(),
-                new LinkedHashMap<>(seedAnswers),
-                members.all().stream().filter(this::isAtSeed).allMatch(Node::isSettled));
+                current.ring(), choice.history(), config.seeds(), new LinkedHashMap<>(seedAnswers), haveSeedsSettled());
     }
 
     /** The first ring brings its settings. So does one that replaces it during the start: the first may be a stray node's. */
