@@ -218,9 +218,9 @@ public final class StoreHistory {
         return ownReset > history.clockReset();
     }
 
-    /** The store has seen every accept up to this ballot that it has acknowledged, even if it is an old copy. 0 if it has never voted. */
+    /** The store has seen every accept up to this ballot that it has acknowledged, even if it is an old copy. 0 if it has never voted, or not since a reset of the clock. */
     public synchronized long floorAtVote() {
-        return floorAtVote;
+        return predatesAClockReset() ? 0 : floorAtVote;
     }
 
     /** Records that the store may vote after a reset of the clock. */

@@ -146,7 +146,11 @@ final class PurgedValues {
         @Override
         public boolean trusts(final PeerAnswer answer) {
             final long told = PeerRequest.LookUpInCopy.floorIn(answer);
-            floor = answer.ringEpoch() == placed.epoch() && ring.isSameAs(answer) && isOfThisRing(told) ? told : 0;
+            // An earlier copy lacks what a restore has brought since, whose ballots may be below its floor.
+            final boolean isLater = Long.compareUnsigned(told, history.floorAtVote()) > 0;
+            floor = isLater && answer.ringEpoch() == placed.epoch() && ring.isSameAs(answer) && isOfThisRing(told)
+                    ? told
+                    : 0;
             return isDue();
         }
 
