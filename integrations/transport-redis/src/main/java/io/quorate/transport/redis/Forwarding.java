@@ -28,6 +28,7 @@ record Forwarding(Map<String, String> routes, boolean isOutside) {
             throws InterruptedException {
         final List<Server> away = answering.stream()
                 .filter(server -> seeds.contains(server.node())
+                        && !isRetired(server)
                         && homeOf(server) != null
                         && !server.address().equals(homeOf(server)))
                 .toList();
@@ -60,6 +61,13 @@ record Forwarding(Map<String, String> routes, boolean isOutside) {
         }
         answering.forEach(server -> routes.putIfAbsent(server.address(), server.address()));
         return new Forwarding(routes, isOutside);
+    }
+
+    /** Its ring gives its name the address of its successor. */
+    private static boolean isRetired(final Server server) {
+        final StoreId store = server.marker().store();
+        return store != null
+                && (store.revocation() == Revocation.REPLACED || store.revocation() == Revocation.HANDED_OVER);
     }
 
     private static boolean isAbsent(final Survey atHome, final String member, final Marker cluster) {

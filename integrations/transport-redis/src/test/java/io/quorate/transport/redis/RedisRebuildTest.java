@@ -2,6 +2,7 @@ package io.quorate.transport.redis;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -170,6 +171,26 @@ class RedisRebuildTest {
 
         final Link replacement = new Link(transport, members.get(2).withAddress(fresh.address())).dial();
         assertArrayEquals(VALUE, replacement.ask(TestRequest.read(KEY)).value());
+    }
+
+    @Test
+    void shouldNotReviveAReplacedServerWhenItsSuccessorIsDown() throws Exception {
+        start();
+        link(2).ask(store(1));
+        final TestRedis fresh = TestRedis.start();
+        servers.add(fresh);
+        rebuild(Map.of(members.get(2).name(), fresh.address()), false);
+        fresh.kill();
+        progress.clear();
+
+        try {
+            rebuild(Map.of(), false);
+        } catch (final IOException refusal) {
+            progress.add(refusal.getMessage());
+        }
+
+        assertFalse(progress.toString().contains("has its vote again"), progress::toString);
+        assertEquals(2, link(0).ask(TestRequest.ringState()).ringEpoch());
     }
 
     @Test
