@@ -90,7 +90,7 @@ final class Listing implements NodeScan.Visitor {
         } catch (final IOException | QuorateException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "the output is not complete: " + e.getMessage() + "; mend that, then run the same command again",
+                    "the output is not complete: " + e.getMessage() + "; fix that, then run the same command again",
                     e);
         }
     }

@@ -75,6 +75,21 @@ final class MemberIdentityTest {
     }
 
     @Test
+    void shouldRefuseWhenOnlyTheOtherClusterVotes() throws Exception {
+        final List<String> members =
+                Ports.take(3).stream().map(port -> "127.0.0.1:" + port).toList();
+        try (NodeServer waiting = NodeServer.builder()
+                        .listen(members.get(0))
+                        .peers(members)
+                        .warmup(Duration.ZERO)
+                        .start();
+                NodeServer other = ready(lone())) {
+            run("cluster restore --from=" + other.address(), waiting.address() + "," + other.address())
+                    .expect(2, "names nodes of different clusters");
+        }
+    }
+
+    @Test
     void shouldWriteNothingWhenATunnelLeadsToAnotherClusterAfterAReconnect() throws Exception {
         try (NodeServer one = ready(lone());
                 NodeServer other = ready(lone());

@@ -14,6 +14,7 @@ public sealed interface MemberAnswer {
     /** {@code stranger} is what another node has told in the member's place, if any. */
     record Missing(String problem, @Nullable RingState stranger) implements MemberAnswer {}
 
+    /** {@return the member} Throws with the reason if it is missing. */
     default Found orElseThrow() throws IOException {
         if (this instanceof Missing missing) {
             throw new IOException(missing.problem());

@@ -104,6 +104,7 @@ public final class MemberFinder implements AutoCloseable {
         }
     }
 
+    /** {@return how long one call may take} */
     public Duration timeout() {
         return timeout;
     }

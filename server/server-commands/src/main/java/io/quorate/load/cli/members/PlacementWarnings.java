@@ -16,11 +16,13 @@ public final class PlacementWarnings {
 
     private PlacementWarnings() {}
 
+    /** Prints a warning on the command's standard error. */
     public static void warn(final CommandSpec spec, final String text) {
         spec.commandLine().getErr().println("quorate: warning: " + text);
         spec.commandLine().getErr().flush();
     }
 
+    /** Warns of what a first ring does not tolerate. */
     public static void ofNewCluster(
             final CommandSpec spec, final List<NodeDescriptor> members, final RingConfig placement) {
         final FailureTolerance tolerance = new FailureTolerance(RingSnapshot.build(members, placement, 1));
@@ -29,6 +31,7 @@ public final class PlacementWarnings {
         }
     }
 
+    /** Warns if a change gives up the tolerance of a failure. */
     public static void ofChange(
             final CommandSpec spec,
             final RingState ring,

@@ -34,6 +34,7 @@ public final class ZonesOption {
         return each;
     }
 
+    /** {@return the members, with the zones that the option gives them} */
     public List<NodeDescriptor> applyTo(final List<NodeDescriptor> members) {
         try {
             final String[] each = perMember("--zones", zones, members.size());

@@ -93,7 +93,7 @@ public final class ResetClockCommand implements Callable<Integer> {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "the clock is not reset: " + e.getMessage()
-                            + "; mend that, then run the same command again, before you start clients",
+                            + "; fix that, then run the same command again, before you start clients",
                     e);
         }
     }

@@ -148,7 +148,7 @@ public final class RestoreCommand implements Callable<Integer> {
         } catch (final IOException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "the restore is not complete: " + FileErrors.of(e) + "; mend that, then run the same command again",
+                    "the restore is not complete: " + FileErrors.of(e) + "; fix that, then run the same command again",
                     e);
         }
     }

@@ -17,6 +17,7 @@ public final class FailureTolerance {
     private final RingSnapshot ring;
     private final int majority;
 
+    /** Examines the replicas of every range. */
     public FailureTolerance(final RingSnapshot ring) {
         this.ring = ring;
         this.majority = ring.config().replicationFactor() / 2 + 1;
@@ -50,6 +51,7 @@ public final class FailureTolerance {
         return warnings;
     }
 
+    /** {@return whether any member has a zone} */
     public boolean hasZones() {
         return ring.nodes().stream().anyMatch(member -> !member.zone().isEmpty());
     }
@@ -58,6 +60,7 @@ public final class FailureTolerance {
         return ring.replicaCount() > majority;
     }
 
+    /** {@return whether every key keeps its quorum without any one zone} */
     public boolean survivesAZone() {
         return hasZones() && IntStream.range(0, ring.tokenCount()).noneMatch(this::dependsOnOneZone);
     }

@@ -30,6 +30,7 @@ public final class RedisReadings implements AutoCloseable {
         this.options = options;
     }
 
+    /** {@return the readings of the members that answer} */
     public synchronized List<Reading> read(final List<NodeDescriptor> members) throws InterruptedException {
         if (isClosed) {
             return List.of();

@@ -14,6 +14,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,7 @@ public final class TargetCluster {
 
     private TargetCluster() {}
 
+    /** {@return the cluster that a connected client uses} */
     public static FoundCluster of(final QuorateClient client) {
         return Objects.requireNonNull(
                 ClientAccess.callsOf(client).engine().part(RingManager.class).found(), "not connected");
@@ -67,9 +69,7 @@ public final class TargetCluster {
             final Map<String, RingState> answers,
             final String option) {
         final List<String> foreign = answers.entrySet().stream()
-                .filter(answer -> isForeign(answer.getValue(), history)
-                        && votes(answer.getValue())
-                        && !isStray(answer.getValue(), members))
+                .filter(answer -> isOfOtherCluster(answer.getValue(), history, members))
                 .map(Map.Entry::getKey)
                 .toList();
         if (!foreign.isEmpty() && foreign.size() >= countOf(history, answers)) {
@@ -83,6 +83,20 @@ public final class TargetCluster {
         }
     }
 
+    /** A node without a vote may be a member on a wrong or empty directory, so only its ring tells. */
+    private static boolean isOfOtherCluster(
+            final RingState told, final @Nullable UUID history, final List<NodeDescriptor> members) {
+        if (votes(told)) {
+            return isForeign(told, history) && !isStray(told, members);
+        }
+        return history != null
+                && !history.equals(historyOf(told))
+                && told.roster() != null
+                && Collections.disjoint(
+                        told.nodes().stream().map(NodeDescriptor::name).toList(),
+                        members.stream().map(NodeDescriptor::name).toList());
+    }
+
     /** A member that was started without its peers. */
     private static boolean isStray(final RingState told, final List<NodeDescriptor> members) {
         return told.nodes().size() == 1
@@ -90,6 +104,7 @@ public final class TargetCluster {
                 && members.stream().anyMatch(member -> member.name().equals(told.selfName()));
     }
 
+    /** {@return how many answers have this history} */
     public static long countOf(final @Nullable UUID history, final Map<String, RingState> answers) {
         return answers.values().stream()
                 .filter(told -> Objects.equals(history, historyOf(told)))
