@@ -56,7 +56,9 @@ public final class ServerWatch implements AutoCloseable {
 
     /** How a command uses the servers. */
     public enum Use {
+        /** It may add data. */
         WRITES,
+        /** It only reads. */
         READS,
         /** Reads or removes the keys of an earlier load. It is never stopped, since that is the way out of a full server. */
         CLEANS_UP
@@ -64,6 +66,7 @@ public final class ServerWatch implements AutoCloseable {
 
     /** What a command sends. Each of its {@code generators} gets an equal part of the room. */
     public record Traffic(Use use, double meanValueBytes, int longestValueBytes, long keysInFlight, int generators) {
+        /** Describes the traffic of a workload. */
         public Traffic(final Workload workload, final Use use, final int maxInFlight, final int generators) {
             this(
                     use,

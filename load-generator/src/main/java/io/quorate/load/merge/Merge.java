@@ -14,7 +14,7 @@ import io.quorate.load.report.Verdict;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.verdict.RemarkKind;
-import io.quorate.load.warmup.Warmth;
+import io.quorate.load.verdict.WarmUpSigns;
 import io.quorate.load.workload.OperationType;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -255,7 +255,7 @@ public final class Merge {
                 operations,
                 status()));
         reasons().forEach(reason -> lines.add("  " + reason));
-        final List<String> ofWarmth = Warmth.lines(MergedJson.signsOfWarmingUp(shards));
+        final List<String> ofWarmth = WarmUpSigns.lines(MergedJson.signsOfWarmingUp(shards));
         lines.addAll(ofWarmth);
         lines.addAll(MergedFailover.lines(shards, !verdict.result().notChecked().isEmpty()));
         MergedJson.remarks(shards).stream()

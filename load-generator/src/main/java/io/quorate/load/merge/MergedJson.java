@@ -22,7 +22,7 @@ import io.quorate.load.report.Verdict;
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.verdict.Remark;
 import io.quorate.load.verdict.SavedVerdict;
-import io.quorate.load.warmup.Warmth;
+import io.quorate.load.verdict.WarmUpSigns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -94,8 +94,8 @@ final class MergedJson {
                     .findFirst()
                     .ifPresent(told -> run.put(member, told));
         }
-        if (shards.stream().anyMatch(shard -> shard.json().has(Warmth.MEMBER))) {
-            run.put(Warmth.MEMBER, Map.of(Warmth.SIGNS, signsOfWarmingUp(shards)));
+        if (shards.stream().anyMatch(shard -> shard.json().has(WarmUpSigns.MEMBER))) {
+            run.put(WarmUpSigns.MEMBER, Map.of(WarmUpSigns.SIGNS, signsOfWarmingUp(shards)));
         }
         if (!objectives.isEmpty()) {
             run.put(OBJECTIVES, ObjectiveText.members(objectives));
@@ -149,7 +149,7 @@ final class MergedJson {
 
     /** What shows that shards were still warming up, each with its shard. */
     static List<String> signsOfWarmingUp(final Collection<Shard> shards) {
-        return named(shards, Warmth::signsIn);
+        return named(shards, WarmUpSigns::signsIn);
     }
 
     /** How long load was measured: that of the longest shard, or if they began apart, while any did. So rates add up only where they overlap. */

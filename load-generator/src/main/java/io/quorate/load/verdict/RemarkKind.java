@@ -77,14 +77,17 @@ public enum RemarkKind {
         return trouble;
     }
 
+    /** {@return a remark of this kind} */
     public Remark of(final String text) {
         return new Remark(this, text);
     }
 
+    /** {@return one remark for each line} */
     public List<Remark> ofEach(final List<String> lines) {
         return lines.stream().map(this::of).toList();
     }
 
+    /** {@return a remark whose numbers are the same in every locale} */
     @SuppressWarnings("AnnotateFormatMethod") // the annotation is no dependency of this module
     public Remark format(final String format, final Object... arguments) {
         return of(String.format(Locale.ROOT, format, arguments));

@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import io.quorate.load.check.Gap;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.recorded.Members;
-import io.quorate.load.warmup.Warmth;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,7 +26,7 @@ public final class SavedVerdict {
                     .toList();
         }
         return Stream.concat(
-                        RemarkKind.STILL_WARMING.ofEach(Warmth.lines(Warmth.signsIn(run))).stream(),
+                        RemarkKind.STILL_WARMING.ofEach(WarmUpSigns.lines(WarmUpSigns.signsIn(run))).stream(),
                         RemarkKind.OTHER.ofEach(Members.texts(run, Remark.TEXTS)).stream())
                 .toList();
     }

@@ -1,7 +1,6 @@
 package io.quorate.load.warmup;
 
-import com.google.gson.JsonObject;
-import io.quorate.load.recorded.Members;
+import io.quorate.load.verdict.WarmUpSigns;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,22 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Warmth(@Nullable Warmed warmed, double compilingShare, double gain, List<String> signs) {
 
-    /** Its name in {@code run.json}. */
-    public static final String MEMBER = "warmup";
-
-    /** The name of the signs in there. */
-    public static final String SIGNS = "stillWarmingUp";
-
     /** Copies the list. */
     public Warmth {
         signs = List.copyOf(signs);
-    }
-
-    /** {@return the summary's line for these signs; none if there are none} */
-    public static List<String> lines(final List<String> signs) {
-        return signs.isEmpty()
-                ? List.of()
-                : List.of("still warming up: " + String.join("; ", signs) + ": use a longer --warmup");
     }
 
     /** {@return the members for {@code run.json}} */
@@ -45,12 +31,7 @@ public record Warmth(@Nullable Warmed warmed, double compilingShare, double gain
         }
         members.put("compilingShare", compilingShare);
         members.put("gain", gain);
-        members.put(SIGNS, signs);
+        members.put(WarmUpSigns.SIGNS, signs);
         return members;
-    }
-
-    /** {@return the signs that a saved run has} */
-    public static List<String> signsIn(final JsonObject run) {
-        return Members.texts(Members.object(run, MEMBER), SIGNS);
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.load.report.OperationNotes;
 import io.quorate.load.report.RunSummary;
 import io.quorate.load.verdict.Remark;
 import io.quorate.load.verdict.RemarkKind;
+import io.quorate.load.verdict.WarmUpSigns;
 import io.quorate.load.warmup.Warmth;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +22,14 @@ public final class LoadRemarks {
     private BusiestThread busiest = new BusiestThread();
     private long heldBackBefore;
 
+    /** A target that does not keep values is expected to find none. */
     public LoadRemarks(final ServerWatch servers, final boolean keepsValues) {
         this.servers = servers;
         this.keepsValues = keepsValues;
         this.heldBackBefore = servers.heldBackCount();
     }
 
+    /** Call it once a second. The warm-up does not count. */
     public void second(final LoadProgress now) {
         if (now.phase() == LoadProgress.Phase.WARMUP) {
             busiest = new BusiestThread();
@@ -36,9 +39,11 @@ public final class LoadRemarks {
         }
     }
 
+    /** {@return the remarks on the load, which has ended} */
     public List<Remark> finish(
             final RunSummary summary, final RunRecorder recorder, final Warmth warmth, final ClientShares clients) {
-        final List<Remark> remarks = new ArrayList<>(RemarkKind.STILL_WARMING.ofEach(Warmth.lines(warmth.signs())));
+        final List<Remark> remarks =
+                new ArrayList<>(RemarkKind.STILL_WARMING.ofEach(WarmUpSigns.lines(warmth.signs())));
         remarks.addAll(OperationNotes.of(summary, recorder, keepsValues));
         servers.heldBackSince(heldBackBefore).ifPresent(remarks::add);
         final HealthSummary health = summary.health();

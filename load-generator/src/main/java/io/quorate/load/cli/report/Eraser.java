@@ -124,7 +124,7 @@ final class Eraser {
     private CommandFailure failure(final String problem) {
         return new CommandFailure(
                 ExitCode.FAILED,
-                "not all keys are removed (" + problem + "): mend that, then run the same command again");
+                "not all keys are removed (" + problem + "): fix that, then run the same command again");
     }
 
     /** The semaphore publishes its result. */

@@ -52,6 +52,7 @@ import io.quorate.load.target.ReplicaView;
 import io.quorate.load.verdict.LoadVerdict;
 import io.quorate.load.verdict.Remark;
 import io.quorate.load.verdict.RemarkKind;
+import io.quorate.load.verdict.WarmUpSigns;
 import io.quorate.load.warmup.Warmed;
 import io.quorate.load.warmup.Warming;
 import io.quorate.load.warmup.Warmth;
@@ -399,7 +400,7 @@ final class Run {
         final RunSummary summary = RunSummary.of(plan, result, recorder, health);
         report.section("keySkew", KeySkewReport.members(keySkew));
         report.section("generator", HealthText.members(health));
-        report.section(Warmth.MEMBER, warmth.members());
+        report.section(WarmUpSigns.MEMBER, warmth.members());
         final List<ObjectiveResult> judged = new ArrayList<>();
         final Observed observed = Observed.of(recorder, summary.seconds());
         objectives.forEach(objective -> judged.add(objective.judge(observed)));
