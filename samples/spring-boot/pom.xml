@@ -76,6 +76,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-near-cache</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-jackson</artifactId>
     </dependency>
     <!-- The starter brings the direct transport. The test uses all the others too. -->

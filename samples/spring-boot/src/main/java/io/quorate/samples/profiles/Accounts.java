@@ -5,7 +5,10 @@ import io.quorate.AtomicMap;
 import io.quorate.Codec;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateMap;
+import io.quorate.RateLimitResult;
+import io.quorate.RateLimiter;
 import io.quorate.jackson.JacksonCodec;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.cache.annotation.Cacheable;
@@ -20,11 +23,13 @@ public class Accounts {
     private final QuorateMap<Profile> profiles;
     /** The id of each user name. */
     private final AtomicMap<String> names;
+    private final RateLimiter greetings;
 
     public Accounts(final QuorateClient client) {
         this.atomic = client.atomic();
         this.profiles = client.map("profiles", JacksonCodec.of(Profile.class));
         this.names = atomic.map("names", Codec.TEXT);
+        this.greetings = atomic.rateLimiter("greetings", 3, Duration.ofMinutes(1));
     }
 
     /** Returns false if the name is taken. */
@@ -39,10 +44,15 @@ public class Accounts {
         return false;
     }
 
-    /** The cache answers in one round trip instead of two. An absent name may be registered at any time, so it is not cached. */
+    /** A hit is local, and sends nothing. An absent name may be registered at any time, so it is not cached. */
     @Cacheable(cacheNames = "profiles", unless = "#result == null")
     public Optional<Profile> profile(final String name) {
         return names.get(name).flatMap(profiles::get);
+    }
+
+    /** The limit holds for all instances together. */
+    public RateLimitResult tryToGreet(final String name) {
+        return greetings.tryAcquire(name);
     }
 
     public long visits() {

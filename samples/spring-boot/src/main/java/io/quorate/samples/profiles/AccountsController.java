@@ -1,5 +1,6 @@
 package io.quorate.samples.profiles;
 
+import io.quorate.RateLimitResult;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
 import java.security.Principal;
@@ -31,6 +32,14 @@ class AccountsController {
     @GetMapping("/users/{name}")
     ResponseEntity<Profile> profile(@PathVariable final String name) {
         return ResponseEntity.of(accounts.profile(name));
+    }
+
+    @PostMapping("/users/{name}/greetings")
+    ResponseEntity<Void> greet(@PathVariable final String name) {
+        final RateLimitResult result = accounts.tryToGreet(name);
+        return result.allowed()
+                ? ResponseEntity.noContent().build()
+                : ResponseEntity.status(HttpStatus.TOO_MANY_REQUESTS).header("Retry-After", Long.toString(result.retryAfterSeconds())).build();
     }
 
     @GetMapping("/me")

@@ -24,7 +24,7 @@ public class ProfilesApplication {
     @Bean
     SecurityFilterChain security(final HttpSecurity http) throws Exception {
         return http.authorizeHttpRequests(pages -> pages.requestMatchers("/me").authenticated().anyRequest().permitAll())
-                .csrf(csrf -> csrf.ignoringRequestMatchers("/users/*", "/visits"))
+                .csrf(csrf -> csrf.ignoringRequestMatchers("/users/**", "/visits"))
                 .formLogin(login -> login.defaultSuccessUrl("/me"))
                 .build();
     }

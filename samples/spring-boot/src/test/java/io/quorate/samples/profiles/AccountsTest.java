@@ -23,4 +23,11 @@ class AccountsTest {
 
         assertEquals(List.of(accounts.profile("zoë").orElseThrow()), winners);
     }
+
+    @Test
+    void shouldShareTheLimitWhenTwoServicesGreet(final QuorateClient client) {
+        final List<Accounts> services = List.of(new Accounts(client), new Accounts(client));
+
+        assertEquals(3, IntStream.range(0, 6).filter(i -> services.get(i % 2).tryToGreet("zoë").allowed()).count());
+    }
 }
