@@ -202,8 +202,11 @@ public final class CleanCommand implements Callable<Integer> {
                 .ttlMs(saved.ttlMs())
                 .build();
         try (Target target = servers.open(saved, deletes);
-                ServerWatch watch = servers.watch(target, (int) Math.max(
-                        trace.writtenLengths().max(), trace.firstLengths().max()));
+                ServerWatch watch = servers.watch(
+                        target,
+                        Math.max(
+                                trace.writtenLengths().max(),
+                                trace.firstLengths().max()));
                 ChangedKeys keys = new ChangedKeys(replay, shard.number(), shard.count())) {
             // Under its real name, a short value may be the application's.
             final Eraser eraser = new Eraser(
