@@ -144,6 +144,7 @@
     <uplot.version>1.6.30</uplot.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <jedis.version>8.0.2</jedis.version>
+    <redisson.version>4.8.0</redisson.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <netty.version>4.2.21.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>

@@ -52,7 +52,11 @@ record Load(String op, int inFlight, Map<String, Row> sides) {
         return Spread.ofRatios(rates(side), rates(reference));
     }
 
+    Row side(final String name) {
+        return Objects.requireNonNull(sides.get(name), name);
+    }
+
     private double[] rates(final String side) {
-        return Objects.requireNonNull(sides.get(side), side).samples(RATE);
+        return side(side).samples(RATE);
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.bench.figures;
 import io.quorate.bench.Rounds;
 import io.quorate.bench.TemporaryFolder;
 import io.quorate.bench.atomic.AtomicComparison;
+import io.quorate.bench.jobs.FleetComparison;
 import io.quorate.bench.jobs.JobComparison;
 import io.quorate.bench.jobs.MemoryPerKey;
 import io.quorate.bench.peers.NewProcesses;
@@ -36,6 +37,7 @@ final class Measurements implements AutoCloseable {
     Results measure(final Part part, final Rounds rounds) throws IOException, InterruptedException {
         return switch (part) {
             case HEADLINE -> new JobComparison(program(), rounds).throughput();
+            case FLEET -> FleetComparison.measure(program(), rounds);
             case TRIPS -> new JobComparison(program(), rounds).roundTrips();
             case MEMORY -> new MemoryPerKey(program(), rounds.equals(Rounds.SMOKE) ? 10_000 : 1_000_000).measure();
             case PAUSES -> new PauseComparison(program(), rounds).measure();

@@ -1,5 +1,6 @@
 package io.quorate.bench.figures;
 
+import io.quorate.bench.plot.RowChart;
 import io.quorate.bench.results.Row;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Which figures stand on which page. Each stands between two markers; the text around them is written by hand. */
 final class Pages {
@@ -18,13 +20,17 @@ final class Pages {
     private static final String PERFORMANCE = "docs/performance.md";
     private static final String CHART = "docs/plots/headline.svg";
     private static final String CHART_TEXT = "The throughput of each job, relative to Redis Cluster";
+    private static final String PAUSE_CHART = "docs/plots/pauses.svg";
+    private static final String PAUSE_TEXT = "p99 of gets, while one server pauses for 100 ms of each second";
     private static final String END = "<!-- end of figures -->";
 
     private static final List<Block> BLOCKS = List.of(
             new Block(README, Part.HEADLINE, results -> "![" + CHART_TEXT + "](" + CHART + ")"),
+            new Block(README, Part.PAUSES, Pages::pausePicture),
             new Block(README, "kills", Part.CLUSTERS, Tables::kills),
             new Block(PERFORMANCE, Part.HEADLINE, JobFigures::throughput),
             new Block(PERFORMANCE, "wait", Part.HEADLINE, JobFigures::replicatedWrites),
+            new Block(PERFORMANCE, Part.FLEET, FleetTable::of),
             new Block(PERFORMANCE, Part.PAUSES, Tables::pauses),
             new Block(PERFORMANCE, Part.TRIPS, JobFigures::roundTrips),
             new Block(PERFORMANCE, Part.MEMORY, JobFigures::memory),
@@ -37,6 +43,7 @@ final class Pages {
             new Block(PERFORMANCE, Part.DURABLE, Tables::durable),
             new Block(PERFORMANCE, Part.REDIS, Tables::redis),
             new Block(PERFORMANCE, Part.ATOMIC, Tables::atomic),
+            new Block("docs/capacity.md", Part.CPU, Tables::clientCpu),
             new Block("docs/ycsb.md", Part.YCSB, Tables::ycsb),
             new Block(PERFORMANCE, Part.STEPS, Steps::table));
 
@@ -55,7 +62,7 @@ final class Pages {
     }
 
     /**
-     * Returns the text of all pages and of the chart, by their path below the root. The figures of a part without stored results
+     * Returns the text of all pages and of the charts, by their path below the root. The figures of a part without stored results
      * stay as they are.
      */
     static Map<String, String> generate(final Path root, final Path results) throws IOException {
@@ -81,7 +88,16 @@ final class Pages {
         if (Files.exists(Part.HEADLINE.file(results))) {
             files.put(CHART, JobFigures.chart(Row.read(Part.HEADLINE.file(results))));
         }
+        if (Files.exists(Part.PAUSES.file(results))) {
+            files.put(PAUSE_CHART, RowChart.draw(PAUSE_TEXT, Tables.pausedGets(Row.read(Part.PAUSES.file(results)))));
+        }
         return files;
+    }
+
+    private static String pausePicture(final Row results) {
+        return Tables.pausedGets(results).stream()
+                .map(bar -> bar.name() + " " + bar.label())
+                .collect(Collectors.joining(", ", "![" + PAUSE_TEXT + ": ", "](" + PAUSE_CHART + ")"));
     }
 
     private static String figures(final Block block, final Row results) {

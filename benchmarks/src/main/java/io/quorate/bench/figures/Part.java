@@ -11,6 +11,7 @@ import java.util.Locale;
  */
 enum Part {
     HEADLINE(""),
+    FLEET(""),
     TRIPS(""),
     MEMORY(""),
     PAUSES(""),
@@ -20,6 +21,7 @@ enum Part {
     START(""),
     TRANSPORTS("--sides quorate-stream,quorate-direct,minimal-tcp --ops get"),
     BLOCKING("--sides quorate-direct-blocking,quorate-direct --ops get --in-flight 1,16"),
+    CPU("--sides quorate-direct-12-nodes,quorate-direct --ops get --in-flight 1,128"),
     IDLE("--sides quorate-direct-client-polling,quorate-direct-polling,quorate-direct-client-spinning,quorate-direct"
             + " --ops get"),
     READS("--sides quorate-direct-quorum-reads,quorate-direct --ops get"),

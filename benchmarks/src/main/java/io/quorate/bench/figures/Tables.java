@@ -3,6 +3,8 @@ package io.quorate.bench.figures;
 import io.quorate.bench.Spread;
 import io.quorate.bench.atomic.AtomicComparison;
 import io.quorate.bench.figures.Markdown.Column;
+import io.quorate.bench.peers.PauseComparison;
+import io.quorate.bench.plot.RowChart;
 import io.quorate.bench.results.Row;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +63,19 @@ final class Tables {
         return table(results, THROUGHPUT, "TLS", "quorate-direct-tls", List.of(DIRECT), side -> "plaintext");
     }
 
+    static String clientCpu(final Row results) {
+        return Markdown.table(
+                Load.in(results, THROUGHPUT),
+                List.of(
+                        new Column<>("gets in flight", load -> Integer.toString(load.inFlight())),
+                        new Column<>("3 nodes", load -> cpuOf(load, DIRECT)),
+                        new Column<>("12 nodes", load -> cpuOf(load, "quorate-direct-12-nodes"))));
+    }
+
+    private static String cpuOf(final Load load, final String side) {
+        return Markdown.range(load.side(side).spread("clientCpuNsPerOp", 1e3), " µs");
+    }
+
     static String durable(final Row results) {
         return against(results, THROUGHPUT, "Quorate", "quorate-direct-durable", "lettuce-durable");
     }
@@ -89,15 +104,26 @@ final class Tables {
         columns.add(new Column<>(op + "s, in ms", row -> title(row.text("side"))));
         columns.add(new Column<>("servers", row -> row.text("op")));
         for (final String percentile : List.of("p50", "p99", "p99.9")) {
-            columns.add(new Column<>(
-                    percentile,
-                    row -> Markdown.range(
-                            Spread.of(row.rows("samples").stream()
-                                    .mapToDouble(sample -> sample.row(op).number(percentile.replace(".", "") + "Ms"))
-                                    .toArray()),
-                            "")));
+            columns.add(new Column<>(percentile, row -> Markdown.range(latency(row, op, percentile), "")));
         }
         return Markdown.table(results.rows("peers"), columns);
+    }
+
+    private static Spread latency(final Row row, final String op, final String percentile) {
+        return Spread.of(row.rows("samples").stream()
+                .mapToDouble(sample -> sample.row(op).number(percentile.replace(".", "") + "Ms"))
+                .toArray());
+    }
+
+    /** The p99 of gets while one server pauses. */
+    static List<RowChart.Bar> pausedGets(final Row results) {
+        return results.rows("peers").stream()
+                .filter(row -> row.text("op").equals(PauseComparison.ONE_PAUSES))
+                .map(row -> {
+                    final double ms = latency(row, "get", "p99").median();
+                    return new RowChart.Bar(title(row.text("side")), ms, Markdown.rounded(ms) + " ms");
+                })
+                .toList();
     }
 
     static String kills(final Row results) {

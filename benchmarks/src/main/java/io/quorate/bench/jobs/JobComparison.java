@@ -55,7 +55,7 @@ public final class JobComparison {
                 }
             }
             // New keys come last, so that the other jobs all find stores of the same size.
-            return measure(List.of(onKnownKeys, onNewKeys));
+            return measure(rounds, List.of(onKnownKeys, onNewKeys));
         }
     }
 
@@ -70,7 +70,7 @@ public final class JobComparison {
             for (final Job job : List.of(Job.GET, Job.PUT, Job.BATCH, Job.PUT_WITH_TTL, Job.RATE_LIMIT, Job.LOCK)) {
                 cells.addAll(cells(clients, job, 1));
             }
-            return measure(List.of(cells));
+            return measure(rounds, List.of(cells));
         }
     }
 
@@ -99,7 +99,8 @@ public final class JobComparison {
                 .toList();
     }
 
-    private Results measure(final List<List<Cell<?>>> groups) throws IOException, InterruptedException {
+    static Results measure(final Rounds rounds, final List<List<Cell<?>>> groups)
+            throws IOException, InterruptedException {
         final List<Cell<?>> all = new ArrayList<>();
         for (final List<Cell<?>> cells : groups) {
             System.out.println(rounds.warmUp(cells, WARM_UP_STEP));

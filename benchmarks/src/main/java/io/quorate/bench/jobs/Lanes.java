@@ -28,19 +28,27 @@ final class Lanes {
     static double measure(
             final Job job, final Store store, final JobInputs inputs, final int count, final Duration length)
             throws InterruptedException {
+        if (job != Job.CALLBACK_GET) {
+            return measure(count, length, lane -> inputs.run(job, store, lane, count));
+        }
+        final Lanes lanes = new Lanes(count);
+        for (int i = 0; i < count; i++) {
+            lanes.new CallbackLane(store, inputs).begin();
+        }
+        return lanes.rateOver(length);
+    }
+
+    /** The same for a blocking job, which gets the number of its lane. */
+    static double measure(final int count, final Duration length, final IntConsumer job) throws InterruptedException {
         final Lanes lanes = new Lanes(count);
         for (int i = 0; i < count; i++) {
             final int lane = i;
-            if (job == Job.CALLBACK_GET) {
-                lanes.new CallbackLane(store, inputs).begin();
-            } else {
-                lanes.startThread(() -> {
-                    do {
-                        inputs.run(job, store, lane, count);
-                        lanes.done.increment();
-                    } while (!lanes.isStopping);
-                });
-            }
+            lanes.startThread(() -> {
+                do {
+                    job.accept(lane);
+                    lanes.done.increment();
+                } while (!lanes.isStopping);
+            });
         }
         return lanes.rateOver(length);
     }

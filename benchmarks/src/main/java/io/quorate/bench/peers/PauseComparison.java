@@ -14,6 +14,9 @@ import org.HdrHistogram.Histogram;
 /** Compares the response times of clusters at a fixed rate, healthy and with {@link Pauses} of one server. */
 public final class PauseComparison {
 
+    /** Marks the results with a server that pauses. */
+    public static final String ONE_PAUSES = "one pauses";
+
     private static final int RATE = 2_000;
 
     /** More than pile up during a pause, so that the keys of a paused server hold up no others. */
@@ -57,7 +60,7 @@ public final class PauseComparison {
                 final List<Cell<Sample>> own = List.of(
                         new Cell<>("healthy", side, MAX_IN_FLIGHT, length -> load(client, RATE, length)),
                         new Cell<>(
-                                "one pauses",
+                                ONE_PAUSES,
                                 side,
                                 MAX_IN_FLIGHT,
                                 length -> loadAmidPauses(client, victim.choose(), length)));

@@ -13,12 +13,16 @@ enum NodeKind {
     /** Keep their data in memory, and can be given a {@link Fault}. */
     FAULTY,
     /** Keep their data in memory, and are thirty, so that each holds only some of the keys. */
-    THIRTY;
-
-    private static final int MANY = 30;
+    THIRTY,
+    /** The same, but twelve. */
+    TWELVE;
 
     /** How many nodes there are. */
     int count(final int replicas) {
-        return this == THIRTY ? MANY : replicas;
+        return switch (this) {
+            case THIRTY -> 30;
+            case TWELVE -> 12;
+            default -> replicas;
+        };
     }
 }

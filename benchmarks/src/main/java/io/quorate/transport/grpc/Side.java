@@ -32,6 +32,8 @@ enum Side {
     QUORATE_DIRECT_DURABLE("quorate-direct-durable"),
     /** The same, to thirty nodes. */
     QUORATE_DIRECT_30_NODES("quorate-direct-30-nodes"),
+    /** The same, to twelve nodes. */
+    QUORATE_DIRECT_12_NODES("quorate-direct-12-nodes"),
     /** The library over its stream. */
     QUORATE_STREAM("quorate-stream"),
     /** The library over its stream, encrypted. */
@@ -112,6 +114,7 @@ enum Side {
             case QUORATE_TLS, QUORATE_DIRECT_TLS -> NodeKind.ENCRYPTED;
             case QUORATE_DIRECT_POLLING -> NodeKind.POLLING;
             case QUORATE_DIRECT_30_NODES -> NodeKind.THIRTY;
+            case QUORATE_DIRECT_12_NODES -> NodeKind.TWELVE;
             default -> NodeKind.MEMORY;
         };
     }
