@@ -70,6 +70,9 @@ class MapTargetTest {
         final String shown = source.substring(source.indexOf("public final class"));
 
         final String page = Files.readString(Path.of("..", "..", "docs", "writing-a-target.md"));
-        assertTrue(page.contains("```java\n" + shown + "```"), "the example differs from " + shown);
+        // The page has shorter lines.
+        assertTrue(
+                page.replaceAll("\\s", "").contains("```java" + shown.replaceAll("\\s", "") + "```"),
+                "the example differs from " + shown);
     }
 }
