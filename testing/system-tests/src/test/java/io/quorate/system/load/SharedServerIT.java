@@ -190,11 +190,7 @@ class SharedServerIT {
             final String address = etcd.addresses().get(0);
             int revision = 1;
             // Of every four values, one lasts.
-            while (JsonParser.parseString(EtcdServers.call(address, "maintenance/status", "{}", ""))
-                            .getAsJsonObject()
-                            .get("dbSize")
-                            .getAsLong()
-                    < 5_500_000) {
+            while (statusOf(address, "dbSize") < 5_500_000) {
                 EtcdServers.call(
                         address,
                         "kv/put",
@@ -204,6 +200,11 @@ class SharedServerIT {
                 revision++;
             }
             EtcdServers.call(address, "kv/compaction", "{\"physical\":true,\"revision\":" + revision + "}", "");
+            // Freed pages show only after further commits.
+            for (int put = 0; statusOf(address, "dbSizeInUse") > 3_000_000; put++) {
+                assertTrue(put < 500, "the compaction has freed too little");
+                EtcdServers.call(address, "kv/put", "{\"key\":\"YQ==\"}", "");
+            }
 
             try (PluginRun run = PluginRun.start(
                     temp, "etcd://" + address, "--keys=1", "--value-size=500000", "--duration=60s", "--timeout=20s")) {
@@ -213,5 +214,12 @@ class SharedServerIT {
             assertFalse(
                     EtcdServers.call(address, "maintenance/status", "{}", "").contains("NOSPACE"));
         }
+    }
+
+    private static long statusOf(final String address, final String name) throws Exception {
+        return JsonParser.parseString(EtcdServers.call(address, "maintenance/status", "{}", ""))
+                .getAsJsonObject()
+                .get(name)
+                .getAsLong();
     }
 }
