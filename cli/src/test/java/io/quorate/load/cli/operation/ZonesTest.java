@@ -42,7 +42,7 @@ final class ZonesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "add d:1 | % of the keys may lose their quorum with one zone: give a zone to d:1",
+                "add d:1 | % of the keys may lose their quorum if one zone fails: give a zone to d:1",
                 "add --zone=x d:1 | ^$",
                 "add --zone=x a:1 | ^$",
                 "add a:1 | ^$",

@@ -146,7 +146,8 @@ public final class ResetClockCommand implements Callable<Integer> {
             say("with a reset, fencing tokens go back to " + HybridLogicalClock.of(nowMs, 0)
                     + ": whatever checks them must forget the higher ones");
         }
-        say("TTLs that began while only the nodes were ahead are not found: see 'quorate atomic shorten-ttl --help'");
+        say(
+                "this cannot detect TTLs that began while only the nodes were ahead: see 'quorate atomic shorten-ttl --help'");
         if (isConfirmed && (isAhead || mayBeUnfinished(members))) {
             reset.announce();
             reset.run();

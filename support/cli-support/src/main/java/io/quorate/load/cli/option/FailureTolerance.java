@@ -76,7 +76,7 @@ public final class FailureTolerance {
                 .collect(Collectors.joining(", "));
         return String.format(
                         Locale.ROOT,
-                        "about %.1f%% of the keys may lose their quorum with one zone: ",
+                        "about %.1f%% of the keys may lose their quorum if one zone fails: ",
                         100 * shareAtRisk())
                 + (unzoned.isEmpty()
                         ? "use a replication factor of 3 or more, and as many zones"
