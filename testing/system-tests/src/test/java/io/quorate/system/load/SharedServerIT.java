@@ -190,7 +190,7 @@ class SharedServerIT {
             final String address = etcd.addresses().get(0);
             int revision = 1;
             // Of every four values, one lasts.
-            while (statusOf(address, "dbSize") < 5_500_000) {
+            while (revision % 8 != 0 || statusOf(address, "dbSize") < 5_500_000) {
                 EtcdServers.call(
                         address,
                         "kv/put",
