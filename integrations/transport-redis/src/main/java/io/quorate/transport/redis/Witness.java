@@ -56,9 +56,9 @@ final class Witness {
         return marker;
     }
 
-    /** Whether it was dialled at an address that its ring does not have. */
-    boolean isForwarded() {
-        return marker.members().stream().noneMatch(member -> member.address().equals(address));
+    /** Where it was dialled. */
+    String address() {
+        return address;
     }
 
     Overdraft overdraft() {

@@ -1,6 +1,8 @@
 package io.quorate.transport.redis;
 
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -12,8 +14,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class Witnesses {
     private final List<Witness> present = new CopyOnWriteArrayList<>();
 
+    /** The marker with which each address has last joined. It outlasts the connection, since all tunnels may break at once. */
+    private final Map<String, Marker> joined = new ConcurrentHashMap<>();
+
     /** Adds a server, unless the others know something against it: then it is dismissed. */
     void join(final Witness witness) {
+        joined.put(witness.address(), witness.marker());
         present.add(witness);
         judge(witness, markers());
         if (witness.isDismissed()) {
@@ -30,12 +36,14 @@ final class Witnesses {
 
     /** Whether a server of another cluster has an address of a ring that this client reaches only through forwarded ports. It gets no mark. */
     boolean haveNamesakeAt(final String address, final Marker marker) {
-        return !present.isEmpty()
-                && present.stream()
-                        .allMatch(witness -> witness.isForwarded()
-                                && witness.marker().isForeignTo(marker)
-                                && witness.marker().members().stream()
-                                        .anyMatch(member -> member.address().equals(address)));
+        return joined.values().stream().anyMatch(known -> hasAddress(known, address))
+                && joined.entrySet().stream()
+                        .allMatch(known -> !hasAddress(known.getValue(), known.getKey())
+                                && known.getValue().isForeignTo(marker));
+    }
+
+    private static boolean hasAddress(final Marker marker, final String address) {
+        return marker.members().stream().anyMatch(member -> member.address().equals(address));
     }
 
     List<Marker> markers() {

@@ -2,8 +2,11 @@ package io.quorate.system.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.QuorateClient;
+import io.quorate.error.QuorateException;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.testkit.internal.Ports;
@@ -73,10 +76,10 @@ final class EveryCommandIT {
             new Row("clean", "--any-load {temp}/last-run", QUORUM, "keys"));
 
     private static final List<Row> ON_NODES = List.of(
-            new Row("sweep", LOAD + "--rates=20 --duration=1s --settle=200ms", QUORUM, "loads: "),
+            new Row("sweep", LOAD + "--rates=20 --duration=1s --settle=1s", QUORUM, "loads: "),
             new Row(
                     "search",
-                    LOAD + "--slo=p50<5s --from=40 --max=40 --probe=1s --settle=200ms --confirm=1x1s",
+                    LOAD + "--slo=p50<5s --from=40 --max=40 --probe=1s --settle=1s --confirm=1x1s",
                     QUORUM,
                     "loads: "),
             new Row("doctor", "--hiccup=1ms", Situation.FOREIGN_CLUSTER_AT_THE_NAMES, "node +localhost"),
@@ -184,6 +187,25 @@ final class EveryCommandIT {
             run("redis add " + redis.name(3)).expect(3, "--forward " + redis.name(3));
             redis.kill(0);
             run("get user/1").expect(0, "Ada");
+            assertEquals(before, foreign.get());
+        }
+    }
+
+    @Test
+    void shouldLeaveNoMarkOnAnotherRedisClusterWhenAllTunnelsBreak() throws Exception {
+        try (DistantCluster.OfRedis redis = new DistantCluster.OfRedis()) {
+            cluster = redis;
+            final Supplier<String> foreign = startForeign();
+            final String before = foreign.get();
+            try (QuorateClient client =
+                    QuorateClient.connect(redis.scheme() + redis.address(0) + "?dial-timeout=20s")) {
+                redis.kill(0);
+                final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
+                // Long enough for several dials of each name.
+                while (System.nanoTime() - endNs < 0) {
+                    assertThrows(QuorateException.class, () -> client.put("user/1", "Ada"));
+                }
+            }
             assertEquals(before, foreign.get());
         }
     }
