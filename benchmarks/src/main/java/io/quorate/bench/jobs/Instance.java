@@ -7,8 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One instance of an application, with clients of its own. Thread-safe; calls block, and throw if they fail. */
 interface Instance extends AutoCloseable {
+    /** The calls that a rate limit allows per window. */
     int LIMIT = 100;
+    /** The same as in the script for Redis. */
     Duration WINDOW = Store.SHORT_TTL;
+    /** Also the TTL of a lease. */
     Duration LOCK_WAIT = Duration.ofSeconds(30);
 
     /** Values by their keys. */
