@@ -390,7 +390,8 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets the shortest time between two ring refreshes, whatever triggers them. A node that refuses the ring is asked at once. Default: 500 ms.
+     * Sets the shortest time between two ring refreshes. The client still asks at once if a node
+     * refuses the ring, or if it loses the connections to N members. Default: 500 ms.
      *
      * @param gap at most the refresh interval
      * @return this

@@ -14,9 +14,13 @@ import io.quorate.metrics.Counter;
 import io.quorate.ring.RingState;
 import io.quorate.transport.ReplicaListener;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A ring that changes in the middle of an operation. */
 @Timeout(30)
@@ -99,19 +103,16 @@ class EpochRestartTest {
         assertEquals(1, rig.count(Counter.EPOCH_RESTARTS));
     }
 
-    @Test
-    void shouldMoveToOtherMembersWhenNoFormerReplicaIsLeftToRefuse() {
+    @ParameterizedTest
+    @EnumSource(names = {"IGNORE", "REFUSE"})
+    void shouldMoveToOtherMembersWhenNoFormerReplicaIsLeftToRefuse(final FakePeer.Dial dial) {
         rig.seeds("a:1", "b:1", "c:1", "d:1").start();
         final Outcome outcome = rig.begin(QuorumEngine.GET, KEY, "", false, 60_000 * MS);
         final RingState next = rig.state(2, "x:1", "y:1", "z:1");
         tellAll(next);
         rig.transport.setUp = peer -> peer.ring = next;
-        for (final FakePeer former : rig.replicas(KEY)) {
-            former.dial = FakePeer.Dial.IGNORE;
-            former.breakDown("stopped");
-        }
+        stop(rig.replicas(KEY), dial);
 
-        rig.env.advance(600 * MS);
         rig.env.advance(300 * MS);
 
         outcome.assertUndecided();
@@ -119,6 +120,41 @@ class EpochRestartTest {
         assertEquals(1, rig.count(Counter.EPOCH_RESTARTS));
         rig.replicas(KEY).subList(0, 2).forEach(peer -> peer.next().reply(absent()));
         outcome.assertOk();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0", "3, 1"})
+    void shouldAskWithinTheRefreshGapOnlyOnceAndOnlyWhenAKeyMayHaveNoReplica(final int stopped, final int asks) {
+        rig.seeds("a:1", "b:1", "c:1", "d:1").start();
+        final FakePeer survivor = rig.peer("d:1");
+        survivor.ringAsks.set(0);
+
+        stop(Stream.of("a:1", "b:1", "c:1").limit(stopped).map(rig::peer).toList(), FakePeer.Dial.REFUSE);
+        rig.env.advance(rig.timing().refreshGapNs() - MS);
+
+        assertEquals(asks, survivor.ringAsks.get());
+    }
+
+    @Test
+    void shouldAskOncePerRefreshGapWhenTheLastReplicaFlaps() {
+        rig.seeds("a:1", "b:1", "c:1", "d:1").start();
+        stop(List.of(rig.peer("a:1"), rig.peer("b:1")), FakePeer.Dial.REFUSE);
+        rig.peer("d:1").ringAsks.set(0);
+
+        for (int flap = 0; flap < 3; flap++) {
+            rig.peer("c:1").breakDown("reset");
+            rig.env.advance(150 * MS);
+        }
+
+        assertEquals(5, rig.count(Counter.DISCONNECTS));
+        assertEquals(1, rig.peer("d:1").ringAsks.get());
+    }
+
+    private static void stop(final List<FakePeer> peers, final FakePeer.Dial dial) {
+        for (final FakePeer peer : peers) {
+            peer.dial = dial;
+            peer.breakDown("stopped");
+        }
     }
 
     @Test

@@ -86,6 +86,9 @@ public final class Node {
 
     private volatile long offerDueNs;
 
+    /** Keeps a flapping connection from flooding the other members with ring requests. */
+    private volatile long nextLossReportNs;
+
     /** The ring states of the present connection that are being evaluated. Under this object's lock. */
     private int adoptionCount;
 
@@ -122,6 +125,7 @@ public final class Node {
         this.descriptor = descriptor;
         this.timing = config.timing();
         this.env = env;
+        this.nextLossReportNs = env.nowNs();
         this.transport = transport;
         this.metrics = metrics;
         this.listener = listener;
@@ -698,6 +702,10 @@ public final class Node {
         failed(detail);
         wakeForOffer();
         rings.onDisconnected(this);
+        if (was && env.nowNs() - nextLossReportNs >= 0) {
+            nextLossReportNs = env.nowNs() + timing.refreshGapNs();
+            rings.onConnectionLost();
+        }
     }
 
     /** The connection to one address of the node, and its listener. Once it is replaced, its sends still end, but its state means nothing. */

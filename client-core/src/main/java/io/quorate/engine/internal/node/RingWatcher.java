@@ -14,6 +14,9 @@ public interface RingWatcher {
 
     void onDisconnected(Node node);
 
+    /** Follows {@link #onDisconnected} if the node was connected, at most once per node and refresh gap. */
+    void onConnectionLost();
+
     /** Names a node that answers, but must not be used. */
     void onUnfit(Node node, String why);
 

@@ -54,6 +54,15 @@ public final class Topology {
         return healthy < quorum;
     }
 
+    /** Whether all replicas of some key may be disconnected, while another member is connected. */
+    public boolean mayReachOnlyNonReplicas() {
+        int disconnected = 0;
+        for (final Node node : nodes) {
+            disconnected += node.isConnected() ? 0 : 1;
+        }
+        return disconnected >= ring.replicaCount() && disconnected < nodes.length;
+    }
+
     /** Whether all replicas of a slot of the ring are healthy Quorate nodes, as a state machine assumes unless it is told. */
     public boolean areHealthy(final int ringSlot) {
         for (int i = ring.replicaCount(ringSlot) - 1; i >= 0; i--) {

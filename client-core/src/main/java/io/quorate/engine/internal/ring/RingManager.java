@@ -63,6 +63,8 @@ public final class RingManager implements RingWatcher {
     private final AtomicReference<Node @Nullable []> tickBuffer = new AtomicReference<>();
 
     private boolean refreshPlanned;
+    /** Whether the next tick asks for the ring, whatever the refresh gap. */
+    private boolean isRingWanted;
     /** The node that has reported a newer ring. */
     private volatile @Nullable Node preferred;
 
@@ -129,6 +131,22 @@ public final class RingManager implements RingWatcher {
     public void onDisconnected(final Node node) {
         finishStart(env.nowNs());
         refreshSoon();
+    }
+
+    /**
+     * The replicas of a key may all have been replaced and stopped, so that none is left to refuse the old ring. Its
+     * operations would use up their retries within the refresh gap.
+     */
+    @Override
+    public void onConnectionLost() {
+        final Topology current = topology.get();
+        if (current == null || !current.mayReachOnlyNonReplicas()) {
+            return;
+        }
+        synchronized (this) {
+            isRingWanted = true;
+        }
+        env.wakeAt(env.nowNs());
     }
 
     @Override
@@ -229,6 +247,12 @@ public final class RingManager implements RingWatcher {
             } else if (refreshPlanned) {
                 env.wakeAt(refreshAtNs);
             }
+            if (isRingWanted && toAsk.isEmpty()) {
+                toAsk = members.someConnected(null).stream()
+                        .map(node -> new Ask(node, asks.enter(false, env.nowNs())))
+                        .toList();
+            }
+            isRingWanted = false;
             toClose = members.takeLeft(nowNs);
         }
         for (int i = 0; i < toTick.length && toTick[i] != null; i++) {
