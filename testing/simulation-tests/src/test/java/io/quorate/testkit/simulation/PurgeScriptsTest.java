@@ -424,6 +424,20 @@ final class PurgeScriptsTest {
     }
 
     @Test
+    void shouldKeepAValueWhenTheLaterSnapshotsMayHaveLostIt() {
+        startOnSnapshots();
+        for (final ScriptedNode later : nodes.subList(1, 3)) {
+            later.startAfter(history -> history.noteLoss(later.clock.wallMs()), graceMs);
+        }
+        runSeconds(30);
+
+        IntStream.range(0, 3).forEach(this::acceptLoss);
+        runSeconds(60);
+
+        assertEquals(ReplicaReply.VALUE, stateOf(0));
+    }
+
+    @Test
     void shouldKeepTheLastCopyWhenAnotherMemberIsEmpty() {
         startOnSnapshots();
         node(1).isUp = false;

@@ -11,6 +11,8 @@ import io.quorate.node.StorageNode;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.StoreSync;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.history.StoreRoster.Phase;
 import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
@@ -20,6 +22,7 @@ import io.quorate.testkit.TestRequest;
 import io.quorate.transport.ReplicaRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -70,6 +73,12 @@ final class ScriptedNode {
         node.setAtomicHorizonMs(HORIZON_MS);
         isUp = true;
         new StoreSync(node, new Network(), options.withUpkeep(SyncOptions.NEVER, SyncOptions.NEVER), env).start();
+    }
+
+    /** Restarts on a store that remembers something more. */
+    void startAfter(final Consumer<StoreHistory> event, final long graceMs) {
+        event.accept(new StoreHistory(new Engine(), 0, Phase.NEW, history -> {}));
+        start(graceMs);
     }
 
     /** Returns how many writes and answers had been held up. */
