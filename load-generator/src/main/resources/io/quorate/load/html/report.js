@@ -90,7 +90,8 @@ const verdict = () => {
   if (reasons.length > 0) {
     section.append(el('ul', 'reasons', ...reasons.map((reason) => el('li', '', reason))));
   }
-  if (cold.length > 0) {
+  // Runs of older releases have no remark that says it.
+  if (cold.some((sign) => !data.remarks.some((remark) => remark.includes(sign)))) {
     section.append(sentence('The measurement began before everything was warm: ' + cold.join('; ') + '. Use a longer --warmup.'));
   }
   generator(section);
