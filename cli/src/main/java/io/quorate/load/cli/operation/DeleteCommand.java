@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  quorate delete --target quorate://127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42",
             "  quorate delete --target quorate://127.0.0.1:7001 --prefix junk/ --yes",
             "",
-            "Deleting an absent key is not an error. --prefix reads every key, and needs the rights of 'quorate keys'."
+            "Deleting an absent key is not an error. --prefix reads every key, and needs the permissions of 'quorate keys'."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class DeleteCommand extends OperationCommand {

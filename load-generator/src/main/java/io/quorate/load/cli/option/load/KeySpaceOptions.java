@@ -96,7 +96,7 @@ public final class KeySpaceOptions {
             names = "--key-prefix",
             paramLabel = "TEXT",
             description = "Put this text before every key, in addition to --key-size. It keeps two loads apart, or"
-                    + " within the keys that a user has rights to.")
+                    + " within the keys that a user may access.")
     private @Nullable String keyPrefix;
 
     @Option(

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "reset-clock",
         description = {
-            "Mends a cluster whose clocks were ahead, and have been corrected. Versions from the future get the present time, and keep their values.",
+            "Fixes a cluster whose clocks were ahead, and have been corrected. Versions from the future get the present time, and keep their values.",
             "Without --yes it only looks. Stop all clients first: fencing tokens go back. It needs all members, and the role admin. If it is stopped, run it again."
         },
         footer = {

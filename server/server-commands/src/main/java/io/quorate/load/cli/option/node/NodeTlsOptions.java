@@ -50,7 +50,7 @@ public final class NodeTlsOptions {
             names = "--access",
             paramLabel = "FILE",
             description =
-                    "Serve only the clients in this file, each with its rights (docs/security.md). Needs --tls-cert.")
+                    "Serve only the clients in this file, each with its permissions (docs/security.md). Needs --tls-cert.")
     private @Nullable Path access;
 
     @Option(
