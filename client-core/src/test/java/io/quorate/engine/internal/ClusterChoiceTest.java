@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.metrics.Counter;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
+import io.quorate.transport.FakeReply;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -98,6 +102,73 @@ class ClusterChoiceTest {
 
         assertEquals(3, rig.engine().ringHealth().epoch());
         assertEquals(List.of("b:1", "c:1"), used());
+    }
+
+    /** The member would serve a ring of any epoch from its own on, and so keys that it does not hold. */
+    @ParameterizedTest
+    @CsvSource({"20, false", "20, true", "3, false", "3, true"})
+    void shouldMoveAWaitingCallWhenAVoterOverrulesItsRing(final long wrongEpoch, final boolean isPut) {
+        final RingState right = state(3, OURS, Standing.VOTES, ALL);
+        tellAll(state(wrongEpoch, OURS, Standing.ASKING, "a:1", "b:1"));
+        rig.seeds("a:1", "b:1");
+        start();
+        rig.transport.opened.forEach(peer ->
+                peer.answer = sent -> sent.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NO_VOTE, "no vote"));
+        final Outcome outcome = rig.begin(isPut ? QuorumEngine.PUT : QuorumEngine.GET, KEY, "", false, 60_000 * MS);
+
+        tellAll(right);
+        rig.transport.opened.forEach(peer -> peer.ring = right.reportedBy(peer.name()));
+        rig.env.advance(600 * MS);
+        rig.transport.opened.forEach(peer -> peer.answer = null);
+        rig.env.advance(600 * MS);
+
+        outcome.assertUndecided();
+        for (final String member : ALL) {
+            assertEquals(3, rig.peer(member).next().epoch, member);
+        }
+    }
+
+    @Test
+    void shouldDropQueuedRepairsWhenTheClusterIsBootstrappedAgain() {
+        tellAll(state(1, OURS, Standing.VOTES, ALL));
+        rig.eventual().repairs(100, 1);
+        start();
+        rig.transport.opened.forEach(peer -> peer.answer = sent -> sent.reply(
+                sent.kind != ReplicaRequest.READ
+                        ? FakeReply.stored(9, 1)
+                        : peer.name().equals("a:1") ? FakeReply.absent() : FakeReply.value(9, 1, "v")));
+        List.of("x", "y", "z").forEach(key -> rig.get(key).assertOk());
+
+        for (final FakePeer peer : List.copyOf(rig.transport.opened)) {
+            peer.ring = state(1, OTHER, Standing.VOTES, ALL).reportedBy(peer.name());
+            peer.breakDown("restarted");
+        }
+        rig.env.advance(5_000 * MS);
+
+        assertEquals(1, rig.count(Counter.REPAIRS_SENT));
+        assertEquals(2, rig.count(Counter.REPAIRS_DROPPED));
+    }
+
+    @Test
+    void shouldAskAtOnceWhenTheNewHistoryRefusesALowerEpochThanTheOldOne() {
+        tellAll(state(5, OURS, Standing.VOTES, ALL));
+        start();
+        refuseEpoch();
+        List.of(ALL).forEach(name -> restart(name, state(1, OTHER, Standing.VOTES, ALL)));
+        // A refresh has just begun its gap.
+        rig.peer("c:1").breakDown("reset");
+        rig.env.advance(MS);
+        rig.peer("a:1").ring = state(2, OTHER, Standing.VOTES, ALL).reportedBy("a:1");
+
+        refuseEpoch();
+
+        assertEquals(2, rig.engine().ringHealth().epoch());
+    }
+
+    private void refuseEpoch() {
+        used();
+        rig.peer("a:1").next().fail(ReplicaListener.STALE_EPOCH, ReplicaListener.CODE_STALE_EPOCH, "stale");
+        rig.env.advance(MS);
     }
 
     @ParameterizedTest

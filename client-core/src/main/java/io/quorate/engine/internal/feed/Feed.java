@@ -155,7 +155,7 @@ public final class Feed {
             if (source.nextAskNs - nowNs > 0) {
                 waitNs = Math.min(waitNs, source.nextAskNs - nowNs);
             } else {
-                due.add(ask(source, requestIds.getAsLong(), current.ring().epoch()));
+                due.add(ask(source, requestIds.getAsLong(), current));
             }
         }
         return waitNs;
@@ -211,7 +211,7 @@ public final class Feed {
                 && open.terms().keyIds().length == 0;
     }
 
-    private FeedQuestion ask(final FeedSource source, final long requestId, final long ringEpoch) {
+    private FeedQuestion ask(final FeedSource source, final long requestId, final Topology placedBy) {
         final int holdMs = (int) Math.min(
                 TimeUnit.NANOSECONDS.toMillis(maxStalenessNs) / HOLDS_PER_STALENESS, FeedFields.LONGEST_HOLD_MS / 2);
         final FeedFields.Terms terms = keys == null
@@ -223,7 +223,7 @@ public final class Feed {
                 this,
                 source,
                 Moment.now(env),
-                ringEpoch,
+                placedBy,
                 source.node.roster(),
                 source.position,
                 id,

@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.feed;
 
+import io.quorate.engine.internal.node.Topology;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.fields.FeedFields;
 import java.nio.ByteBuffer;
@@ -10,7 +11,7 @@ record FeedQuestion(
         Feed feed,
         FeedSource source,
         Moment askedAt,
-        long ringEpoch,
+        Topology placedBy,
         int roster,
         long timestamp,
         long writerId,
@@ -27,6 +28,11 @@ record FeedQuestion(
     @Override
     public int flags() {
         return 0;
+    }
+
+    @Override
+    public long ringEpoch() {
+        return placedBy.ring().epoch();
     }
 
     @Override

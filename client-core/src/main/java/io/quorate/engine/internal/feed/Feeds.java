@@ -136,7 +136,8 @@ public final class Feeds implements FeedReceiver {
         try {
             final long deadlineNs =
                     env.nowNs() + TimeUnit.MILLISECONDS.toNanos(question.terms().holdMs()) + ANSWER_TIMEOUT_NS;
-            if (node.send(question.requestId(), question, deadlineNs) == ReplicaConnection.ACCEPTED) {
+            if (node.send(question.requestId(), question, question.placedBy(), deadlineNs)
+                    == ReplicaConnection.ACCEPTED) {
                 metrics.increment(Counter.FEED_REQUESTS);
                 node.connection().flush();
                 return;

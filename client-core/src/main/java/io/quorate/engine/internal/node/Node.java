@@ -222,13 +222,15 @@ public final class Node {
         return route.connection;
     }
 
-    /** Sends a request of an operation, but only to a peer that has proved to be this member. */
-    public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
-        if (trust.isOpen()) {
+    /** Sends a request of an operation, but only to a peer that has proved to be this member, and never by a withdrawn ring. */
+    public int send(
+            final long correlationId, final ReplicaRequest request, final Topology placedBy, final long deadlineNs) {
+        // In this order: a ring is withdrawn before any peer is trusted under its replacement.
+        if (trust.isOpen() && !placedBy.isWithdrawn()) {
             return connection().send(correlationId, request, deadlineNs);
         }
         final Node before = former;
-        if (before != null && before.trust.isOpen() && !before.closed) {
+        if (before != null && before.trust.isOpen() && !before.closed && !placedBy.isWithdrawn()) {
             final int result = before.connection().send(correlationId, request, deadlineNs);
             // Flush here, because shards flush only the connection to the new address.
             before.connection().flush();
@@ -588,6 +590,13 @@ public final class Node {
             isRingWanted.set(true);
             env.wakeAt(env.nowNs());
         }
+    }
+
+    /** Forgets what held under a ring that is being withdrawn. The next one may have a lower epoch. */
+    public void startOver() {
+        trust.suspend();
+        trust.clearStores();
+        refusedEpoch.set(0);
     }
 
     /** Handles a report that this node's ring is newer than the client's. */

@@ -3,8 +3,9 @@ package io.quorate.engine.internal.node;
 import io.quorate.ring.NodeFeature;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.Capabilities;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A ring and the nodes behind its indices. Immutable and published as one reference; an operation keeps it to its end. */
+/** A ring and the nodes behind its indices. Published as one reference, and immutable except that it can be withdrawn. */
 public final class Topology {
     /** What a node takes of one connection at a time, by default. */
     private static final int REQUESTS_PER_NODE = 1_024;
@@ -14,12 +15,38 @@ public final class Topology {
     private final boolean quorate;
     private final int capacity;
 
+    /** Shared with the topologies that this one has followed, since operations may still hold any of them. */
+    private final AtomicBoolean isWithdrawn;
+
     /** Takes ownership of {@code nodes}, which is ordered by the ring's node indices. */
     public Topology(final RingSnapshot ring, final Node[] nodes, final boolean quorate) {
+        this(ring, nodes, quorate, new AtomicBoolean());
+    }
+
+    private Topology(
+            final RingSnapshot ring, final Node[] nodes, final boolean quorate, final AtomicBoolean isWithdrawn) {
+        this.isWithdrawn = isWithdrawn;
         this.ring = ring;
         this.nodes = nodes;
         this.quorate = quorate;
         this.capacity = REQUESTS_PER_NODE * nodes.length / Math.max(1, ring.replicaCount());
+    }
+
+    /** The next topology after a change of members. */
+    public Topology followedBy(final RingSnapshot next, final Node[] nextNodes, final boolean isQuorate) {
+        return new Topology(next, nextNodes, isQuorate, isWithdrawn);
+    }
+
+    /**
+     * Stops all sends by this ring and those before it, which may have been wrong. Nodes cannot do that: they refuse
+     * only an epoch below their own.
+     */
+    public void withdraw() {
+        isWithdrawn.set(true);
+    }
+
+    public boolean isWithdrawn() {
+        return isWithdrawn.get();
     }
 
     public RingSnapshot ring() {

@@ -241,7 +241,8 @@ public final class ChunkSlot extends SendingSlot {
             request.kind(keys.requestKind(key, replica));
             transmit(
                     idOf(key, replica),
-                    keys.topology().node(nodeIndex),
+                    keys.topology(),
+                    nodeIndex,
                     sends.rosters()[nodeIndex],
                     request,
                     nowNs,

@@ -446,7 +446,8 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         final int nodeIndex = replicas.nodeIndex(replica);
         return transmit(
                 correlationId,
-                replicas.nodeAt(nodeIndex),
+                replicas.topology(),
+                nodeIndex,
                 replicas.roster(replica, nodeIndex),
                 request,
                 state.nowNs(),
@@ -805,7 +806,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     /** Restarts the operation on the newest ring, unless nothing has changed since it was refused. */
     private void moveToNewerRing() {
         final Topology current = topology.get();
-        if (current == null || (current.ring().epoch() == request.ringEpoch() && !replicas.hasStaleRoster())) {
+        if (current == null || (current.ring().epoch() == request.ringEpoch() && !replicas.areOutdated())) {
             return;
         }
         final RingSnapshot ring = current.ring();
@@ -1007,7 +1008,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
                 state.candidate().result() == ReplicaReply.TOMBSTONE,
                 state.candidate().timestamp(),
                 state.candidate().writerId(),
-                request.ringEpoch(),
+                replicas.topology(),
                 staleReplicas,
                 nodes(staleReplicas));
     }

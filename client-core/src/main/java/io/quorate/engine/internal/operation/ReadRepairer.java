@@ -146,7 +146,8 @@ public final class ReadRepairer implements Repairs {
                 return "the ring has changed";
             }
         }
-        return ring.epoch() == repair.epoch() ? null : "the ring has changed";
+        final Topology readBy = repair.readBy();
+        return ring.epoch() == readBy.ring().epoch() && !readBy.isWithdrawn() ? null : "the ring has changed";
     }
 
     private static int slotOf(final Repair repair, final RingSnapshot ring) {

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.Topology;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -16,7 +17,7 @@ interface Repairs {
             boolean tombstone,
             long timestamp,
             long writerId,
-            long epoch,
+            Topology readBy,
             int replicas,
             List<Node> nodes) {}
 

@@ -57,15 +57,15 @@ final class Replicas {
 
     int nodeIndex(final int replica) {
         // After a move to a ring with fewer replicas, former sends still have the higher numbers.
-        return replica < count ? Objects.requireNonNull(topology).ring().replica(ringSlot, replica) : 0;
+        return replica < count ? topology().ring().replica(ringSlot, replica) : 0;
     }
 
     Node node(final int replica) {
-        return nodeAt(nodeIndex(replica));
+        return topology().node(nodeIndex(replica));
     }
 
-    Node nodeAt(final int nodeIndex) {
-        return Objects.requireNonNull(topology).node(nodeIndex);
+    Topology topology() {
+        return Objects.requireNonNull(topology);
     }
 
     /**
@@ -76,14 +76,14 @@ final class Replicas {
         return rostersByNode == null ? rosters[replica] : rostersByNode[nodeIndex];
     }
 
-    /** Whether a replica has heard of a new store since the operation began or moved. */
-    boolean hasStaleRoster() {
+    /** Whether a replica has heard of a new store, or the ring was withdrawn, since the operation began or moved. */
+    boolean areOutdated() {
         for (int i = 0; i < count; i++) {
             if (roster(i, nodeIndex(i)) != node(i).roster()) {
                 return true;
             }
         }
-        return false;
+        return topology().isWithdrawn();
     }
 
     int countUnhealthy() {

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.Shard;
@@ -27,6 +28,7 @@ abstract class SendingSlot extends Slot {
     static final long LOOK_AGAIN_NS = 10_000_000;
 
     private static final String STALE_ROSTER = "the replicas' stores have changed since the operation began";
+    private static final String WITHDRAWN = "the client has replaced its ring since the operation began";
     private static final long LONGEST_EXTENSION_NS = 500_000_000;
 
     final Shards shards;
@@ -55,23 +57,29 @@ abstract class SendingSlot extends Slot {
     /** Hands a request to a node's connection. Returns whether that has accepted it; if not, a failure follows. */
     final boolean transmit(
             final long correlationId,
-            final Node node,
+            final Topology placedBy,
+            final int nodeIndex,
             final int roster,
             final OutgoingRequest request,
             final long nowNs,
             final long deadlineNs) {
+        final Node node = placedBy.node(nodeIndex);
         try {
             if (roster != node.roster()) {
                 fail(correlationId, ReplicaListener.STALE_EPOCH, ReplicaListener.CODE_STALE_ROSTER, STALE_ROSTER);
                 return false;
             }
             request.roster(roster);
-            final int result = node.send(correlationId, request, request.deadlineOn(node, nowNs, deadlineNs));
+            final int result = node.send(correlationId, request, placedBy, request.deadlineOn(node, nowNs, deadlineNs));
             if (result == ReplicaConnection.ACCEPTED) {
                 shard.traffic().sent(node);
                 return true;
             }
-            notSent(correlationId, node, result);
+            if (placedBy.isWithdrawn()) {
+                fail(correlationId, ReplicaListener.STALE_EPOCH, ReplicaListener.CODE_STALE_ROSTER, WITHDRAWN);
+            } else {
+                notSent(correlationId, node, result);
+            }
         } catch (final Throwable fault) {
             listener.onTransportFault("a send", fault);
             fail(correlationId, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_UNKNOWN, Failures.textOf(fault));

@@ -299,10 +299,7 @@ final class RingAdoption {
 
     /** Replaces the ring in use by this node's. Every other node has to prove again that it is a member. */
     private void startOver(final Node node, final RingState state, final List<Runnable> afterwards) {
-        for (final Node other : members.all()) {
-            other.trust().suspend();
-            other.trust().clearStores();
-        }
+        members.all().forEach(Node::startOver);
         if (choice.isOfOtherHistory(state)) {
             final String text = "node " + node.name() + " belongs to a cluster of another history, "
                     + ClusterChoice.historyOf(state) + ", which this client uses from now on";
@@ -311,7 +308,18 @@ final class RingAdoption {
         choice.start(state);
         members.identify(node, state, afterwards);
         askOthers(node, afterwards);
-        publish(RingSnapshot.of(state, replication.get().ring()), true, afterwards);
+        final RingSnapshot ring = RingSnapshot.of(state, replication.get().ring());
+        final Topology next = new Topology(ring, join(ring, afterwards), true);
+        for (final Node member : members.all()) {
+            if (member.isServing()) {
+                // It had left, and this ring has brought it back.
+                member.startOver();
+                afterwards.add(member::askAtOnce);
+            }
+        }
+        final Topology before = Objects.requireNonNull(topology.get());
+        publish(next, afterwards);
+        before.withdraw();
     }
 
     private void askOthers(final Node node, final List<Runnable> afterwards) {
@@ -434,19 +442,32 @@ final class RingAdoption {
 
     private void publish(final RingSnapshot ring, final boolean quorate, final List<Runnable> afterwards) {
         final Topology before = topology.get();
-        final Node[] byIndex = new Node[ring.nodeCount()];
-        for (int i = 0; i < byIndex.length; i++) {
-            byIndex[i] = members.join(ring.node(i), afterwards);
-        }
+        final Node[] byIndex = join(ring, afterwards);
+        publish(
+                before == null ? new Topology(ring, byIndex, quorate) : before.followedBy(ring, byIndex, quorate),
+                afterwards);
+    }
+
+    private void publish(final Topology next, final List<Runnable> afterwards) {
+        final Topology before = topology.get();
+        final RingSnapshot ring = next.ring();
         if (before != null) {
             members.leave(before, ring);
         }
-        topology.publish(new Topology(ring, byIndex, quorate));
+        topology.publish(next);
         trust.adopted(ring);
         metrics.increment(Counter.RING_CHANGES);
         final long epochBefore = before == null ? 0 : before.ring().epoch();
         afterwards.add(() -> listener.onRingChanged(epochBefore, ring.epoch(), RingClaims.names(ring.nodes())));
         afterwards.add(onRingChanged);
+    }
+
+    private Node[] join(final RingSnapshot ring, final List<Runnable> afterwards) {
+        final Node[] byIndex = new Node[ring.nodeCount()];
+        for (int i = 0; i < byIndex.length; i++) {
+            byIndex[i] = members.join(ring.node(i), afterwards);
+        }
+        return byIndex;
     }
 
     private List<NodeDescriptor> seedDescriptors() {
