@@ -288,6 +288,8 @@ class EngineStressTest {
                     start("timer", () -> race(go, () -> rig.env.advance(Rig.MS))));
             go.countDown();
             joinAll(racers);
+            // Events that arrive while a shard is being released are left to the timer, whose thread may have ended.
+            rig.env.advance(0);
             assertEquals(1, outcome.decisions.get());
             sends.get(2).reply(stored(1, A));
             if (i % 100 == 0) {
