@@ -126,6 +126,17 @@ final class Entries {
         return found(address, Stored.of(keys.getAllBytes(keysOf(address))));
     }
 
+    /**
+     * A get whose miss is certain, for {@link #replace}. The two keys of a get are no snapshot: by a generation that was read
+     * before the entry, a rival's new entry can look cleared. So a miss reads the generation once more, after the entry.
+     */
+    Found getToReplace(final Address address) {
+        final Stored stored = Stored.of(keys.getAllBytes(keysOf(address)));
+        return found(
+                address,
+                valueOf(address, stored) != null ? stored : new Stored(keys.get(generationKey), stored.entry()));
+    }
+
     CompletableFuture<Found> getLater(final Address address, final Executor executor) {
         // Never on the caller's thread, since it may create the generation.
         return read(address)
@@ -187,7 +198,7 @@ final class Entries {
                 bytesOf(address.name()), encode(address, generation, content.bytes()), content.ttl(), generationKey);
     }
 
-    /** Puts a value unless the key has changed since a miss. */
+    /** Puts a value unless the key has changed since a miss of {@link #getToReplace}. */
     CacheWrites.Replacement replace(final Address address, final Found miss, final Content content) {
         return miss.generation() == null
                 ? CacheWrites.Replacement.REFUSED

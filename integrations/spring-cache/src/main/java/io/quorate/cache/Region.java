@@ -133,7 +133,7 @@ final class Region {
         final Entries.Address address = entries.addressOf(key);
         final Entries.Content content = values.encode(key, value);
         for (int i = 0; i < MAX_REPLACEMENTS; i++) {
-            final Entries.Found found = entries.get(address);
+            final Entries.Found found = entries.getToReplace(address);
             final Object present = values.decode(found.value());
             if (present != null) {
                 return present;

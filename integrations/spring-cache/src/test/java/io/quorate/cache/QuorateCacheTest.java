@@ -51,6 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.cache.support.SimpleValueWrapper;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -214,6 +215,39 @@ class QuorateCacheTest {
                             .parallel()
                             .filter(i -> (i % 2 == 0 ? cache : other).putIfAbsent("k", i) == null)
                             .count());
+        }
+    }
+
+    @Test
+    void shouldKeepTheWinnerWhenItCreatesTheGenerationDuringAnotherPutIfAbsent() {
+        assertWinsBetweenTheReadsOfARival(() -> {});
+    }
+
+    @Test
+    void shouldKeepTheWinnerWhenItClearsDuringAnotherPutIfAbsent() {
+        cache.put("k", "old");
+        assertWinsBetweenTheReadsOfARival(cache::clear);
+    }
+
+    private void assertWinsBetweenTheReadsOfARival(final Runnable before) {
+        final HeldEntryReads reads = new HeldEntryReads(cluster.transport());
+        try (QuorateClient slow = cluster.clientBuilder()
+                .transport(reads)
+                .requestTimeout(Duration.ofMinutes(1))
+                .connect()) {
+            final Cache rival = new QuorateCacheManager(slow, new GenericApplicationContext()).getCache("c");
+            final CompletableFuture<Cache.ValueWrapper> late = CompletableFuture.supplyAsync(
+                    () -> rival.putIfAbsent("k", "late"), task -> new Thread(task).start());
+            Poll.until(
+                    "the rival has read the generation",
+                    () -> reads.hasReadOnlyTheGeneration(cluster.nodes().size()));
+
+            before.run();
+            assertNull(cache.putIfAbsent("k", "winner"));
+            reads.release();
+
+            assertEquals(new SimpleValueWrapper("winner"), late.join());
+            assertEquals("winner", other.get("k", String.class));
         }
     }
 
