@@ -15,6 +15,7 @@ import io.quorate.metrics.Counter;
 import io.quorate.node.MemoryEngine;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.SplitReads;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.version.Version;
 import java.io.File;
@@ -220,34 +221,44 @@ class QuorateCacheTest {
 
     @Test
     void shouldKeepTheWinnerWhenItCreatesTheGenerationDuringAnotherPutIfAbsent() {
-        assertWinsBetweenTheReadsOfARival(() -> {});
+        assertEquals(new SimpleValueWrapper("winner"), putIfAbsentAround(() -> cache.putIfAbsent("k", "winner")));
+        assertEquals("winner", other.get("k", String.class));
     }
 
     @Test
     void shouldKeepTheWinnerWhenItClearsDuringAnotherPutIfAbsent() {
         cache.put("k", "old");
-        assertWinsBetweenTheReadsOfARival(cache::clear);
+        assertEquals(new SimpleValueWrapper("winner"), putIfAbsentAround(() -> {
+            cache.clear();
+            cache.putIfAbsent("k", "winner");
+        }));
+        assertEquals("winner", other.get("k", String.class));
     }
 
-    private void assertWinsBetweenTheReadsOfARival(final Runnable before) {
-        final HeldEntryReads reads = new HeldEntryReads(cluster.transport());
+    @Test
+    void shouldKeepItsValueWhenAClearAndAnEvictComeBetweenTheReadsOfPutIfAbsent() {
+        cache.put("k", "old");
+        assertNull(putIfAbsentAround(() -> {
+            cache.clear();
+            cache.evict("k");
+        }));
+        assertEquals("late", other.get("k", String.class));
+    }
+
+    /** Another instance reads the generation before the writes, and the entry after them. */
+    private Cache.ValueWrapper putIfAbsentAround(final Runnable writes) {
+        final SplitReads reads = new SplitReads(cluster.transport(), ".generation", "spring-cache/");
         try (QuorateClient slow = cluster.clientBuilder()
                 .transport(reads)
                 .requestTimeout(Duration.ofMinutes(1))
                 .connect()) {
             final Cache rival = new QuorateCacheManager(slow, new GenericApplicationContext()).getCache("c");
-            final CompletableFuture<Cache.ValueWrapper> late = CompletableFuture.supplyAsync(
+            final CompletableFuture<Cache.ValueWrapper> result = CompletableFuture.supplyAsync(
                     () -> rival.putIfAbsent("k", "late"), task -> new Thread(task).start());
-            Poll.until(
-                    "the rival has read the generation",
-                    () -> reads.hasReadOnlyTheGeneration(cluster.nodes().size()));
-
-            before.run();
-            assertNull(cache.putIfAbsent("k", "winner"));
+            reads.awaitSplit(cluster.nodes().size());
+            writes.run();
             reads.release();
-
-            assertEquals(new SimpleValueWrapper("winner"), late.join());
-            assertEquals("winner", other.get("k", String.class));
+            return result.join();
         }
     }
 

@@ -1,4 +1,4 @@
-package io.quorate.cache;
+package io.quorate.testkit.internal;
 
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.TestRequest;
@@ -10,22 +10,29 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Holds the requests for a cache's entries back until {@link #release}, so that a get reads the generation long before the entry. */
-final class HeldEntryReads implements Transport {
+/** A transport on which a batch reads one key long before another, so that a test can write in between. For an embedded cluster. */
+public final class SplitReads implements Transport {
     private final Transport delegate;
+    private final String early;
+    private final String late;
     private final List<Runnable> held = new ArrayList<>();
-    private int generationRequests;
+    private int earlyCount;
     private boolean isReleased;
 
-    HeldEntryReads(final Transport delegate) {
+    /** Requests wait for {@link #release} if their key contains {@code late}, but not {@code early}. */
+    public SplitReads(final Transport delegate, final String early, final String late) {
         this.delegate = delegate;
+        this.early = early;
+        this.late = late;
     }
 
-    synchronized boolean hasReadOnlyTheGeneration(final int replicas) {
-        return generationRequests >= replicas && held.size() >= replicas;
+    /** Waits until so many replicas have read the early key, and as many requests for the late one wait. */
+    public void awaitSplit(final int replicas) {
+        Poll.until("only " + early + " has been read", () -> isSplit(replicas));
     }
 
-    void release() {
+    /** Sends the requests that wait, and holds no more. */
+    public void release() {
         final List<Runnable> sends;
         synchronized (this) {
             isReleased = true;
@@ -34,12 +41,16 @@ final class HeldEntryReads implements Transport {
         sends.forEach(Runnable::run);
     }
 
+    private synchronized boolean isSplit(final int replicas) {
+        return earlyCount >= replicas && held.size() >= replicas;
+    }
+
     private synchronized boolean hold(final Runnable send) {
         return !isReleased && held.add(send);
     }
 
-    private synchronized void countGenerationRequest() {
-        generationRequests++;
+    private synchronized void countEarly() {
+        earlyCount++;
     }
 
     @Override
@@ -68,15 +79,13 @@ final class HeldEntryReads implements Transport {
         public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
             final TestRequest copy = TestRequest.copyOf(request);
             final String key = new String(copy.key(), StandardCharsets.ISO_8859_1);
-            final boolean isGeneration = key.contains(".generation");
-            if (!isGeneration
-                    && key.contains("spring-cache/")
-                    && hold(() -> connection.send(correlationId, copy, deadlineNs))) {
+            final boolean isEarly = key.contains(early);
+            if (!isEarly && key.contains(late) && hold(() -> connection.send(correlationId, copy, deadlineNs))) {
                 return ACCEPTED;
             }
             final int result = connection.send(correlationId, request, deadlineNs);
-            if (isGeneration && result == ACCEPTED) {
-                countGenerationRequest();
+            if (isEarly && result == ACCEPTED) {
+                countEarly();
             }
             return result;
         }
