@@ -9,11 +9,11 @@ import io.quorate.error.QuorateException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.ConcurrentModificationException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,19 +49,19 @@ final class SessionKeys {
     /** By the hash of the ID. */
     Map<String, StoredSession> readAllOf(final String user) {
         final Map<String, StoredSession> found = new LinkedHashMap<>();
-        final List<String> candidates = new ArrayList<>();
-        logins.candidatesOf(user).forEach(hash -> candidates.add(keyOf(SessionIds.handleOf(hash))));
-        int next = 0;
-        while (next < candidates.size()) {
-            final List<String> batch = List.copyOf(candidates.subList(next, Math.min(next + BATCH, candidates.size())));
-            next += batch.size();
+        final Set<String> unread = new LinkedHashSet<>();
+        final Set<String> followed = new HashSet<>();
+        logins.candidatesOf(user).forEach(hash -> unread.add(keyOf(SessionIds.handleOf(hash))));
+        while (!unread.isEmpty()) {
+            final List<String> batch = unread.stream().limit(BATCH).toList();
+            batch.forEach(unread::remove);
             keys.getAll(batch)
                     .forEach((key, result) -> sessionIn(result.orElseThrow()).ifPresent(session -> {
                         if (session.isAlive() && logins.namesOf(session).contains(user)) {
                             found.put(hashIn(key), session);
-                        } else if (isOurs(session.movedTo()) && !candidates.contains(session.movedTo())) {
-                            // Its ID has changed since the index was read.
-                            candidates.add(session.movedTo());
+                        } else if (isOurs(session.movedTo()) && followed.add(session.movedTo())) {
+                            // Even if the new ID was read already: that may have been before it was written.
+                            unread.add(session.movedTo());
                         }
                     }));
         }

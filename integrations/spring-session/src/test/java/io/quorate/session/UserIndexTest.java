@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.QuorateClient;
 import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.TracingListener;
+import io.quorate.testkit.internal.SplitReads;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import java.io.File;
 import java.time.Duration;
@@ -73,6 +74,30 @@ class UserIndexTest {
         sessions.findByPrincipalName("ada").keySet().forEach(repositoryOn(client)::deleteById);
         assertNull(sessions.findById(session.getId()));
         assertFalse(client.atomic().get(INDEX).text().contains(SessionIds.hashOf(session.getId())));
+    }
+
+    @Test
+    void shouldFindASessionWhenItsIdChangesBetweenTheReadsOfBothIds() {
+        final String oldId = logIn(sessions, sessions.createSession(), "ada").getId();
+        final String newHash = SessionIds.hashOf("new");
+        final SessionKeys keys = new SessionKeys(client.atomic(), "s", new AttributeCodec(List.of(), null));
+        final StoredSession stored = keys.read(oldId).orElseThrow();
+        // A change of the ID begins with this step.
+        new UserIndex(client.atomic(), "s").add("ada", newHash, Instant.now().plus(stored.ttl()), stored.ttl());
+
+        final SplitReads reads = new SplitReads(cluster.transport(), newHash, SessionIds.hashOf(oldId));
+        try (QuorateClient slow = cluster.clientBuilder()
+                .transport(reads)
+                .requestTimeout(Duration.ofMinutes(1))
+                .connect()) {
+            final CompletableFuture<Set<String>> found = CompletableFuture.supplyAsync(
+                    () -> repositoryOn(slow).findByPrincipalName("ada").keySet(), task -> new Thread(task).start());
+            reads.awaitSplit(cluster.nodes().size());
+            assertTrue(keys.move(oldId, "new", stored));
+            reads.release();
+
+            assertEquals(Set.of(SessionIds.handleOf(newHash)), found.join());
+        }
     }
 
     @Test
