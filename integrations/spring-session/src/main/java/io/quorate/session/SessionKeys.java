@@ -60,10 +60,11 @@ final class SessionKeys {
                         if (session.isAlive() && logins.namesOf(session).contains(user)) {
                             found.put(hashIn(key), session);
                         } else if (isOurs(session.movedTo()) && followed.add(session.movedTo())) {
-                            // Even if the new ID was read already: that may have been before it was written.
+                            // Even if the new ID was absent: it may have been read before it was written.
                             unread.add(session.movedTo());
                         }
                     }));
+            unread.removeIf(key -> found.containsKey(hashIn(key)));
         }
         return found;
     }

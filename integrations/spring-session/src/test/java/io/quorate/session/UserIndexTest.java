@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.TracingListener;
 import io.quorate.testkit.internal.SplitReads;
@@ -98,6 +99,15 @@ class UserIndexTest {
 
             assertEquals(Set.of(SessionIds.handleOf(newHash)), found.join());
         }
+    }
+
+    @Test
+    void shouldReadEachIdOnceWhenItsChangeHasEnded() {
+        logIn(sessions, sessions.createSession(), "ada").changeSessionId();
+        final long before = client.metrics().value(Counter.ATOMIC_PHASES);
+
+        assertEquals(1, sessions.findByPrincipalName("ada").size());
+        assertEquals(before + 3, client.metrics().value(Counter.ATOMIC_PHASES), "the index and both IDs");
     }
 
     @Test
