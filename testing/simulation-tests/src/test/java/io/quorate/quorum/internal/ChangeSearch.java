@@ -52,6 +52,13 @@ final class ChangeSearch {
         }
     }
 
+    private record Event(String subject, String verb, String object) {
+        @Override
+        public String toString() {
+            return (subject + ' ' + verb + ' ' + object).strip();
+        }
+    }
+
     private static final int OPERATIONS = 2;
     private static final int NODES = 4;
     private static final String[] NODE_NAMES = {"A", "B", "C", "D"};
@@ -86,8 +93,10 @@ final class ChangeSearch {
 
     private final Bug bug;
     private final ModelOperation[] operations;
+    private final String[] names = new String[OPERATIONS];
     private final StateSet seen = new StateSet();
-    private final String[] trace = new String[MAX_DEPTH];
+    /** The events that led here. Texts are joined only for a report, since a search has millions of events. */
+    private final Event[] trace = new Event[MAX_DEPTH];
     /** The state that is being visited: decided operations do not change in those that follow. */
     private long current;
 
@@ -102,6 +111,7 @@ final class ChangeSearch {
                 List.of(new Placement(3, 0, 0), new Placement(NODES, present, former), new Placement(3, 0, 0));
         final ModelVersions versions = new ModelVersions(0);
         for (int i = 0; i < kinds.length; i++) {
+            names[i] = kinds[i] + " " + i;
             final int writer = kinds[i] == Kind.GET ? 0 : 1;
             operations[i] = new ModelOperation(
                     new ModelOperation.Setting(kinds[i], writer, 3, QUORUM, QUORUM, false, versions), rings);
@@ -119,7 +129,7 @@ final class ChangeSearch {
         return seen.size();
     }
 
-    private void next(final long a, final long b, final int depth, final String event) {
+    private void next(final long a, final long b, final int depth, final Event event) {
         trace[depth] = event;
         visit(a, b, depth + 1);
     }
@@ -157,7 +167,7 @@ final class ChangeSearch {
                 handle(i, node, ModelOperation.STORE, a, b, depth);
             }
             if (operations[i].isPatient(state)) {
-                step(i, ModelOperation.TICK, a, b, depth, "loses patience");
+                step(i, ModelOperation.TICK, a, b, depth, "loses", "patience");
             }
             if (operations[i].awaitsRing(state)) {
                 restart(i, a, b, depth);
@@ -171,33 +181,37 @@ final class ChangeSearch {
         final int published = published(a);
         if (published == OLD) {
             // The new node knows no other ring.
-            next(withRing(withPublished(a, CHANGING), D, CHANGING), b, depth, "the changing ring is published");
+            next(
+                    withRing(withPublished(a, CHANGING), D, CHANGING),
+                    b,
+                    depth,
+                    new Event(RING_NAMES[CHANGING], "is published", ""));
         }
         for (int node = 0; node < NODES; node++) {
             for (int ring = ringOf(a, node) + 1; isAlive(b, node) && ring <= published; ring++) {
-                next(withRing(a, node, ring), b, depth, NODE_NAMES[node] + " serves " + RING_NAMES[ring]);
+                next(withRing(a, node, ring), b, depth, new Event(NODE_NAMES[node], "serves", RING_NAMES[ring]));
             }
         }
         if ((b & DEAD) == 0) {
-            next(a, b | DEAD, depth, "C dies");
+            next(a, b | DEAD, depth, new Event("C", "dies", ""));
         }
         if (published == CHANGING && (bug == Bug.PULL_BEFORE_FENCE || isFenced(a, b))) {
             for (int source = 0; source < D; source++) {
                 if ((b & pulled(source)) == 0 && isAlive(b, source)) {
                     final long copied = (b & held(source)) == 0 ? b : b | held(D);
-                    next(a, copied | pulled(source), depth, "D pulls from " + NODE_NAMES[source]);
+                    next(a, copied | pulled(source), depth, new Event("D", "pulls from", NODE_NAMES[source]));
                 }
             }
         }
         final int sources = Long.bitCount(b & (pulled(0) | pulled(1) | pulled(C)));
         final int needed = bug == Bug.FINAL_RING_BEFORE_PULL ? 0 : bug == Bug.PULL_FROM_ONE ? 1 : QUORUM;
         if (published == CHANGING && sources >= needed) {
-            next(withPublished(a, FINAL), b, depth, "the final ring is published");
+            next(withPublished(a, FINAL), b, depth, new Event(RING_NAMES[FINAL], "is published", ""));
         }
         // Not as soon as the final ring is published: a get in the changing ring may still count on it.
         final boolean mayDrop = ringOf(a, C) == FINAL || (published == FINAL && bug == Bug.DROP_BEFORE_REFUSING);
         if (mayDrop && (b & DROPPED) == 0) {
-            next(a, (b | DROPPED) & ~held(C), depth, "C drops its data");
+            next(a, (b | DROPPED) & ~held(C), depth, new Event("C", "drops", "its data"));
         }
     }
 
@@ -235,7 +249,7 @@ final class ChangeSearch {
         }
         for (int ring = 0; ring <= published(a); ring++) {
             final long known = withOperationRing(a, i, ring);
-            step(i, ModelOperation.beginIn(ring), known, order, depth, "begins in " + RING_NAMES[ring]);
+            step(i, ModelOperation.beginIn(ring), known, order, depth, "begins in", RING_NAMES[ring]);
         }
     }
 
@@ -243,7 +257,7 @@ final class ChangeSearch {
     private void restart(final int i, final long a, final long b, final int depth) {
         for (int ring = operationRing(a, i) + 1; ring <= published(a); ring++) {
             final long moved = withOperationRing(a, i, ring);
-            step(i, ModelOperation.restartIn(ring), moved, quiet(i, b), depth, "starts again in " + RING_NAMES[ring]);
+            step(i, ModelOperation.restartIn(ring), moved, quiet(i, b), depth, "starts again in", RING_NAMES[ring]);
         }
     }
 
@@ -261,20 +275,26 @@ final class ChangeSearch {
             return;
         }
         final int replica = replicaOf(operationRing(a, i), node);
-        final String where = " at " + NODE_NAMES[node];
+        final String where = NODE_NAMES[node];
         if (refuses(a, node, operationRing(a, i))) {
-            step(i, ModelOperation.refusal(replica, round), a, b & ~request, depth, "is refused" + where);
+            step(i, ModelOperation.refusal(replica, round), a, b & ~request, depth, "is refused at", where);
         } else if (round == ModelOperation.READ) {
             final int content = (b & held(node)) == 0 ? 0 : 1;
-            step(i, ModelOperation.reply(replica, round, content), a, b & ~request, depth, "reads" + where);
+            step(i, ModelOperation.reply(replica, round, content), a, b & ~request, depth, "reads at", where);
         } else {
             final long stored = (b & ~request) | held(node);
-            step(i, ModelOperation.reply(replica, round, 0), a, stored, depth, "is stored" + where);
+            step(i, ModelOperation.reply(replica, round, 0), a, stored, depth, "is stored at", where);
         }
     }
 
     private void step(
-            final int i, final int event, final long a, final long b, final int depth, final String description) {
+            final int i,
+            final int event,
+            final long a,
+            final long b,
+            final int depth,
+            final String verb,
+            final String object) {
         final ModelOperation operation = operations[i];
         final int step = operation.step(state(a, i), event);
         final int after = ModelOperation.stateOf(step);
@@ -290,7 +310,7 @@ final class ChangeSearch {
         }
         final long shift = (long) i * STATE_BITS;
         final long changed = (a & ~(((1L << STATE_BITS) - 1) << shift)) | (long) after << shift;
-        trace[depth] = name(i) + ' ' + description;
+        trace[depth] = new Event(names[i], verb, object);
         if (operation.isDecided(after)) {
             checkDecision(i, operation.decided(after), sent, depth + 1);
             sent = quiet(i, sent);
@@ -318,7 +338,7 @@ final class ChangeSearch {
         }
         for (int other = 0; other < operations.length; other++) {
             if (other != i && (b & before(other)) != 0 && shows(other)) {
-                throw found(depth, name(i) + " misses what " + name(other) + " has shown");
+                throw found(depth, names[i] + " misses what " + names[other] + " has shown");
             }
         }
     }
@@ -360,10 +380,6 @@ final class ChangeSearch {
             lines.add((i + 1) + ". " + trace[i]);
         }
         return new Found(String.join(System.lineSeparator() + "  ", lines));
-    }
-
-    private String name(final int i) {
-        return operations[i].setting().kind() + " " + i;
     }
 
     // ---- bits
