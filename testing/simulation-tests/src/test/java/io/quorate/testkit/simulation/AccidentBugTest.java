@@ -2,7 +2,6 @@ package io.quorate.testkit.simulation;
 
 import static io.quorate.testkit.simulation.PlantedSource.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.quorate.testkit.simulation.PlantedSource.Edit;
 import java.net.URLClassLoader;
@@ -26,7 +25,7 @@ final class AccidentBugTest {
         OWN_CLOCK_TRUSTED(9, in("PeerClocks", "versionMs <= admittedMs ||", "true ||")),
         FLOOR_NOT_LOWERED(2, in("ClusterHistory", "PurgeLimits.min(purgedUpTo, limit)", "purgedUpTo")),
         OLD_FLOOR_STAYS_CONFIRMED(
-                26,
+                98,
                 in("ClusterHistory", "PurgeLimits.min(confirmedFloor, 1)", "PurgeLimits.min(confirmedFloor, limit)")),
         FOLDER_FROM_BEFORE_JOINS(14, in("SyncMachine", "!hasOldRecords || timer.hasWaitedForLoss()", "true")),
         NEWEST_VERSION_NOT_COPIED(150, in("ClockResetStep", "case COPY -> records;", "case COPY -> List.of();")),
@@ -46,20 +45,20 @@ final class AccidentBugTest {
     @EnumSource(Bug.class)
     void shouldCatchItWhenABugIsPlanted(final Bug bug, @TempDir final Path classes) throws Exception {
         try (URLClassLoader planted = PlantedSource.load(List.of(bug.edit), classes)) {
-            final String found = PlantedSource.failureOf(planted, AccidentBugTest.class, "simulate", bug.firstSeed);
+            final String found = PinnedSeed.find(
+                    bug,
+                    bug.firstSeed,
+                    MAX_SEEDS,
+                    seed -> PlantedSource.failureOf(planted, AccidentBugTest.class, "simulate", seed));
 
-            assertNotNull(found, "nothing has caught " + bug);
             System.out.println(bug + ": " + found.lines().findFirst().orElseThrow());
         }
     }
 
     /** Runs on the planted classes. */
-    void simulate(final Long firstSeed) {
-        for (long seed = firstSeed; seed < firstSeed + MAX_SEEDS; seed++) {
-            assertEquals(
-                    List.of(),
-                    AtomicSimulation.runWithHorizonWithoutQueues(seed).report().violations(),
-                    "seed " + seed);
-        }
+    void simulate(final Long seed) {
+        assertEquals(
+                List.of(),
+                AtomicSimulation.runWithHorizonWithoutQueues(seed).report().violations());
     }
 }

@@ -44,7 +44,7 @@ enum AtomicBug {
                             + " final Verdict[] verdicts = new")),
 
     // Gets.
-    GET_UNCONFIRMED(0, in("Reader", "if (read.isWon())", "if (true)")),
+    GET_UNCONFIRMED(3, in("Reader", "if (read.isWon())", "if (true)")),
     GET_IGNORES_PROMISES(0, in("Pairs", "&& promises.compare(replica, foundTimestamp, foundWriterId) <= 0", "")),
     GET_READS_PROMISE_FIRST(
             "shouldNotShowAStateAsAcceptedWhenAHigherPromiseCameBeforeIt",
@@ -63,7 +63,7 @@ enum AtomicBug {
 
     // Answers.
     FAILURE_WITHOUT_ACCEPT(
-            67, answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
+            76, answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
     SUCCESS_WITHOUT_ACCEPT(314, answersAtOnce("!attempt.isListed() && listed != null")),
     FAILURE_FROM_CACHE(0, answersAtOnce("!attempt.isListed() && (known.step().writerId() & 0xFFFF) != 0")),
 
@@ -112,7 +112,7 @@ enum AtomicBug {
     LOST_RELEASE_COUNTS(
             597,
             in("Proposer", "if (!answered.isWon())", "if (!answered.isWon() && !(ended instanceof Stage.Releasing))")),
-    RELEASE_NEVER_IN_DOUBT(407, in("Proposer", "release.addAttempt(attempt.version());", "")),
+    RELEASE_NEVER_IN_DOUBT(516, in("Proposer", "release.addAttempt(attempt.version());", "")),
     RELEASE_OF_ANY_VALUE(
             "shouldNotSkipTheTombstonesStepWhenAReleaseLeavesTheValue",
             in("OwnClaim", "&& change.editOf(state().entry()) != null", "")),
@@ -126,7 +126,7 @@ enum AtomicBug {
                     "change.kind() == Change.Kind.RELEASING",
                     "change.editOf(state().entry()) == Change.Edit.DELETE")),
     READ_COUNTS_AS_PROMISE(
-            0, in("Pairs", "mayWrite() && grants(replica)", "isConditional || mayWrite() && grants(replica)")),
+            12, in("Pairs", "mayWrite() && grants(replica)", "isConditional || mayWrite() && grants(replica)")),
     MIXED_ANSWERS_WIN(
             1_054,
             in("Pairs", "isConditional && !isHighestGranted ? 0", "isConditional && grantedMask != 0 ? answeredMask")),

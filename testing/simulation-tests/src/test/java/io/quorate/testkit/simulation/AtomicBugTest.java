@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,6 +25,20 @@ final class AtomicBugTest {
     private static final int HUNT = Integer.getInteger("quorate.atomic.hunt", 0);
     private static final int MAX_SEEDS = 1_000;
 
+    /** The seeds of these bugs find them without event loops and queues. */
+    private static final Set<AtomicBug> RARE = Set.of(
+            AtomicBug.FAILURE_WITHOUT_ACCEPT,
+            AtomicBug.SUCCESS_WITHOUT_ACCEPT,
+            AtomicBug.ANSWER_FROM_UNCHOSEN_STATE,
+            AtomicBug.ANSWER_FROM_EARLIER_READ,
+            AtomicBug.FLOOR_IGNORED,
+            AtomicBug.ONLY_LAST_ATTEMPT_REMEMBERED,
+            AtomicBug.RELEASE_FROM_THE_CLOCK,
+            AtomicBug.LOST_RELEASE_COUNTS,
+            AtomicBug.RELEASE_NEVER_IN_DOUBT,
+            AtomicBug.MIXED_ANSWERS_WIN,
+            AtomicBug.TURN_FORGETS_ITS_ATTEMPT);
+
     @TempDir
     private Path classes;
 
@@ -31,9 +46,12 @@ final class AtomicBugTest {
     @EnumSource(AtomicBug.class)
     void shouldCatchItWhenABugIsPlanted(final AtomicBug bug) throws Exception {
         try (URLClassLoader planted = PlantedSource.load(bug.edits, classes)) {
-            String found = HUNT > 0 || bug.script.isEmpty() ? simulate(planted, bug.firstSeed) : null;
-            if (found == null && !bug.script.isEmpty()) {
-                found = runScript(planted, bug.script);
+            final PinnedSeed.Trial trial = seed -> simulate(planted, bug, seed);
+            String found = hunt(bug.firstSeed, trial);
+            if (found == null) {
+                found = bug.script.isEmpty()
+                        ? PinnedSeed.find(bug, bug.firstSeed, MAX_SEEDS, trial)
+                        : runScript(planted, bug.script);
             }
 
             System.out.println(bug + ": " + found);
@@ -41,25 +59,29 @@ final class AtomicBugTest {
         }
     }
 
-    private static String simulate(final ClassLoader planted, final long firstSeed)
-            throws ReflectiveOperationException {
-        final Class<?> simulation = planted.loadClass(AtomicSimulation.class.getName());
-        final Method optionsOf = simulation.getMethod("optionsOf", long.class);
-        final Method run =
-                simulation.getDeclaredMethod(firstSeed == 0 ? "run" : "runWithoutQueues", optionsOf.getReturnType());
-        run.setAccessible(true);
-        final Method withEventLoops = optionsOf.getReturnType().getMethod("withEventLoops", int.class);
-        for (long seed = firstSeed; seed < firstSeed + (HUNT > 0 ? HUNT : MAX_SEEDS); seed++) {
-            final Object drawn = optionsOf.invoke(null, seed);
-            // A rare bug names a seed that finds it without event loops and queues.
-            final Object report = run.invoke(null, firstSeed == 0 ? drawn : withEventLoops.invoke(drawn, 0));
-            final List<?> violations =
-                    (List<?>) report.getClass().getMethod("violations").invoke(report);
-            if (!violations.isEmpty()) {
-                return "seed " + seed + ": " + violations.get(0);
+    private static String hunt(final long firstSeed, final PinnedSeed.Trial trial) throws ReflectiveOperationException {
+        for (long seed = firstSeed; seed < firstSeed + HUNT; seed++) {
+            final String found = trial.run(seed);
+            if (found != null) {
+                return "seed " + seed + ": " + found;
             }
         }
         return null;
+    }
+
+    private static String simulate(final ClassLoader planted, final AtomicBug bug, final long seed)
+            throws ReflectiveOperationException {
+        final Class<?> simulation = planted.loadClass(AtomicSimulation.class.getName());
+        final Method optionsOf = simulation.getMethod("optionsOf", long.class);
+        final Method run = simulation.getDeclaredMethod(
+                RARE.contains(bug) ? "runWithoutQueues" : "run", optionsOf.getReturnType());
+        run.setAccessible(true);
+        final Method withEventLoops = optionsOf.getReturnType().getMethod("withEventLoops", int.class);
+        final Object drawn = optionsOf.invoke(null, seed);
+        final Object report = run.invoke(null, RARE.contains(bug) ? withEventLoops.invoke(drawn, 0) : drawn);
+        final List<?> violations =
+                (List<?>) report.getClass().getMethod("violations").invoke(report);
+        return violations.isEmpty() ? null : violations.get(0).toString();
     }
 
     private static String runScript(final ClassLoader planted, final String name) throws ReflectiveOperationException {

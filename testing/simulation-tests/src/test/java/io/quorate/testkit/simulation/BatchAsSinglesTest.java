@@ -73,16 +73,16 @@ final class BatchAsSinglesTest {
     @Test
     void shouldActLikeSingleCallsWhenRepliesAreTheSame() {
         System.out.println("BatchAsSinglesTest: -Dquorate.seed=" + FIRST);
-        compareFrom(FIRST);
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+            compare(seed);
+        }
     }
 
-    void compareFrom(final Long firstSeed) {
-        for (long seed = firstSeed; seed < firstSeed + SEEDS; seed++) {
-            assertIterableEquals(
-                    new Run(seed).story(BatchAsSinglesTest::singles),
-                    new Run(seed).story(BatchAsSinglesTest::batch),
-                    "seed " + seed);
-        }
+    void compare(final Long seed) {
+        assertIterableEquals(
+                new Run(seed).story(BatchAsSinglesTest::singles),
+                new Run(seed).story(BatchAsSinglesTest::batch),
+                "seed " + seed);
     }
 
     private static List<CompletableFuture<?>> singles(final AsyncQuorateClient client, final OperationKind kind) {

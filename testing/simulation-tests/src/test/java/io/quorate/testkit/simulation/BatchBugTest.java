@@ -8,6 +8,7 @@ import io.quorate.testkit.simulation.PlantedSource.Edit;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,14 +22,14 @@ final class BatchBugTest {
 
     private static final int MAX_SEEDS = 300;
 
-    private record Check(Class<?> test, String method, List<Long> arguments) {}
+    private record Check(Class<?> test, String method, OptionalLong firstSeed) {}
 
     @SuppressWarnings("ImmutableEnumChecker") // both fields are records of constants
     enum Bug {
         WRITERS_NOT_COMPARED(asSingles(11), in("Agreement", "&& reply.writerId() == writerId(key)", "")),
         TIMESTAMPS_NOT_COMPARED(simulation(5), in("Agreement", "&& reply.timestamp() == timestamp(key)", "")),
         PREVIOUS_NOT_COMPARED(asSingles(25), in("Agreement", "(isGet || hasSamePrevious(key, reply))", "true")),
-        QUORUM_TOO_SMALL(simulation(5), in("Agreement", "replicas, rules.required)", "replicas, rules.required - 1)")),
+        QUORUM_TOO_SMALL(simulation(6), in("Agreement", "replicas, rules.required)", "replicas, rules.required - 1)")),
         GET_NOT_CONFIRMED(
                 simulation(0),
                 in("Agreement", "(!isGet || rules.needsNoWriteBack(", "(true || rules.needsNoWriteBack(")),
@@ -41,7 +42,7 @@ final class BatchBugTest {
         ONE_STORE_VOTES_TWICE(
                 script("shouldGiveOneVoteWhenTwoMembersHaveOneStore"), in("ChunkSends", "!isKnown(high, low)", "true")),
         MOVING_KEY_ASKS_NEW_MEMBERS_ALONE(
-                simulation(53), in("ChunkSlot", "keys.ring().formerReplicas(keys.ringSlot(key)) == 0", "true")),
+                simulation(252), in("ChunkSlot", "keys.ring().formerReplicas(keys.ringSlot(key)) == 0", "true")),
         WRITES_SHARE_A_VERSION(simulation(0), in("ChunkKeys", "key == 0 ? first : clock.next(0)", "first")),
         HAND_OVER_CHANGES_THE_VERSION(
                 asSingles(0),
@@ -84,16 +85,16 @@ final class BatchBugTest {
         }
 
         private static Check script(final String method) {
-            return new Check(BatchScriptsTest.class, method, List.of());
+            return new Check(BatchScriptsTest.class, method, OptionalLong.empty());
         }
 
         /** The search begins at a seed that finds the bug. */
         private static Check simulation(final long firstSeed) {
-            return new Check(BatchBugTest.class, "simulate", List.of(firstSeed));
+            return new Check(BatchBugTest.class, "simulate", OptionalLong.of(firstSeed));
         }
 
         private static Check asSingles(final long firstSeed) {
-            return new Check(BatchAsSinglesTest.class, "compareFrom", List.of(firstSeed));
+            return new Check(BatchAsSinglesTest.class, "compare", OptionalLong.of(firstSeed));
         }
     }
 
@@ -101,8 +102,14 @@ final class BatchBugTest {
     @EnumSource(Bug.class)
     void shouldCatchItWhenABugIsPlanted(final Bug bug, @TempDir final Path classes) throws Exception {
         try (URLClassLoader planted = PlantedSource.load(List.of(bug.edit), classes)) {
-            final String found =
-                    PlantedSource.failureOf(planted, bug.check.test, bug.check.method, bug.check.arguments.toArray());
+            final Check check = bug.check;
+            final String found = check.firstSeed.isEmpty()
+                    ? PlantedSource.failureOf(planted, check.test, check.method)
+                    : PinnedSeed.find(
+                            bug,
+                            check.firstSeed.getAsLong(),
+                            MAX_SEEDS,
+                            seed -> PlantedSource.failureOf(planted, check.test, check.method, seed));
 
             assertNotNull(found, "nothing has caught it");
             System.out.println(bug + ": " + found.lines().findFirst().orElseThrow());
@@ -110,17 +117,14 @@ final class BatchBugTest {
     }
 
     /** Runs on the planted classes. The simulation throws if a key is decided twice, or late. */
-    void simulate(final Long firstSeed) {
-        for (long seed = firstSeed; seed < firstSeed + MAX_SEEDS; seed++) {
-            try {
-                assertEquals(
-                        List.of(),
-                        Simulation.runWithBatches(BatchSimulationTest.optionsOf(seed))
-                                .violations(),
-                        "seed " + seed);
-            } catch (final IllegalStateException e) {
-                throw new AssertionError("seed " + seed + ": " + e.getCause(), e);
-            }
+    void simulate(final Long seed) {
+        try {
+            assertEquals(
+                    List.of(),
+                    Simulation.runWithBatches(BatchSimulationTest.optionsOf(seed))
+                            .violations());
+        } catch (final IllegalStateException e) {
+            throw new AssertionError(String.valueOf(e.getCause()), e);
         }
     }
 }

@@ -1,11 +1,14 @@
 package io.quorate.testkit.simulation;
 
 import static io.quorate.testkit.simulation.PlantedSource.in;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.testkit.simulation.PlantedSource.Edit;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +18,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 @ExtendWith(QuietLogs.class)
 final class NearBugTest {
+
+    private static final long FIRST_SEED = 167_680_393;
+    private static final int MAX_SEEDS = 150;
 
     @SuppressWarnings("ImmutableEnumChecker") // an edit never changes
     enum Bug {
@@ -77,7 +83,7 @@ final class NearBugTest {
                 "shouldFailAQuestionWhenTheRingChangesDuringItsHold",
                 in("NodeReply", "kind == ReplicaRequest.RING_STATE ?", "kind >= ReplicaRequest.RING_STATE ?")),
         WITNESS_COUNTS_TOO_LONG(
-                "shouldMissNoOldWriteWhenAnyFaultsStrike",
+                "simulate",
                 in("Copy", "span.askedAt.isWithin(maxStalenessNs,", "span.askedAt.isWithin(2 * maxStalenessNs,"));
 
         final Edit edit;
@@ -90,15 +96,29 @@ final class NearBugTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Bug.class)
+    @EnumSource(value = Bug.class, mode = EnumSource.Mode.EXCLUDE, names = "WITNESS_COUNTS_TOO_LONG")
     void shouldCatchItWhenABugIsPlanted(final Bug bug, @TempDir final Path classes) throws Exception {
         PlantedSource.assertCaught(
-                bug.name(),
-                List.of(bug.edit),
-                classes,
-                bug.check,
-                NearScriptsTest.class,
-                FeedScriptsTest.class,
-                NearSimulationTest.class);
+                bug.name(), List.of(bug.edit), classes, bug.check, NearScriptsTest.class, FeedScriptsTest.class);
+    }
+
+    /** The seeds of {@link NearSimulationTest} rotate, and all of them might miss this bug. */
+    @Test
+    void shouldFindAStaleReadWhenAWitnessCountsTooLong(@TempDir final Path classes) throws Exception {
+        final Bug bug = Bug.WITNESS_COUNTS_TOO_LONG;
+        try (URLClassLoader planted = PlantedSource.load(List.of(bug.edit), classes)) {
+            final String found = PinnedSeed.find(
+                    bug,
+                    FIRST_SEED,
+                    MAX_SEEDS,
+                    seed -> PlantedSource.failureOf(planted, NearBugTest.class, bug.check, seed));
+
+            System.out.println(bug + ": " + found.lines().findFirst().orElseThrow());
+        }
+    }
+
+    /** Runs on the planted classes. */
+    void simulate(final Long seed) {
+        assertEquals(List.of(), new NearSimulation(seed).run().violations);
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.testkit.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.quorate.testkit.check.Violation;
 import io.quorate.testkit.check.Violation.Rule;
@@ -18,26 +17,31 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every planted bug must show up as an incorrect history. Prints how many seeds each one took. */
+/** Every planted bug must show up as an incorrect history. Prints the seed that finds each one. */
 @ExtendWith(QuietLogs.class)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("slow")
 class PlantedBugTest {
 
     private static final int SEEDS = 200;
+    private static final int LOST_WRITE_SEED = 103;
 
-    /** Where the search for a rare bug begins. If that seed no longer finds it, all the others are still tried. */
-    private static final Map<PlantedBug, Integer> FIRST_SEEDS = Map.of(
-            PlantedBug.NO_FENCE, 53,
-            PlantedBug.FENCE_AFTER_PULL, 28,
-            PlantedBug.OLD_ACKS_COUNT, 14,
-            PlantedBug.EPOCH_NOT_FENCED, 106,
-            PlantedBug.MOVE_NOT_AWAITED, 21,
-            PlantedBug.DRIVERS_UNCHECKED, 33,
-            PlantedBug.PURGE_UNCONFIRMED, 23,
-            PlantedBug.UNCONFIRMED_GETS, 26,
-            PlantedBug.JOIN_BY_OLD_RING, 26,
-            PlantedBug.UNASKED_REPLICA_CONFIRMS, 15);
+    /** Where the search for a rare bug begins. */
+    private static final Map<PlantedBug, Integer> FIRST_SEEDS = Map.ofEntries(
+            Map.entry(PlantedBug.NO_FENCE, 53),
+            Map.entry(PlantedBug.FENCE_AFTER_PULL, 28),
+            Map.entry(PlantedBug.OLD_ACKS_COUNT, 14),
+            Map.entry(PlantedBug.EPOCH_NOT_FENCED, 106),
+            Map.entry(PlantedBug.MOVE_NOT_AWAITED, 21),
+            Map.entry(PlantedBug.DRIVERS_UNCHECKED, 33),
+            Map.entry(PlantedBug.PURGE_UNCONFIRMED, 23),
+            Map.entry(PlantedBug.UNCONFIRMED_GETS, 26),
+            Map.entry(PlantedBug.JOIN_BY_OLD_RING, 26),
+            Map.entry(PlantedBug.UNASKED_REPLICA_CONFIRMS, 15),
+            Map.entry(PlantedBug.ACK_BEFORE_SYNC, 75),
+            Map.entry(PlantedBug.READ_BEFORE_SYNC, 17),
+            Map.entry(PlantedBug.NEW_MEMBERS_ALONE, 11),
+            Map.entry(PlantedBug.MOVE_READS_A_MAJORITY, 48));
 
     /** Many bugs have the same setup, and equal options give equal runs. */
     private static final Set<SimulationOptions> PASSED = new HashSet<>();
@@ -48,24 +52,21 @@ class PlantedBugTest {
 
     @ParameterizedTest
     @EnumSource(value = PlantedBug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void shouldFindBug(final PlantedBug bug) {
-        for (long tried = 0; tried < SEEDS; tried++) {
-            final long seed = (FIRST_SEEDS.getOrDefault(bug, 0) + tried) % SEEDS;
+    void shouldFindBug(final PlantedBug bug) throws Exception {
+        final Set<Rule> expected =
+                switch (bug) {
+                    // It loses no write, but it costs intact stores their votes.
+                    case FENCE_WITHOUT_SOURCES -> Set.of(Rule.NOT_READABLE);
+                    case RETRIES_STARVE -> Set.of(Rule.NOT_RECOVERED);
+                    default -> OF_HISTORIES;
+                };
+
+        final String found = PinnedSeed.find(bug, FIRST_SEEDS.getOrDefault(bug, 0), SEEDS, seed -> {
             final Set<Rule> rules = rulesBroken(seed, bug);
-            final Set<Rule> expected =
-                    switch (bug) {
-                        // It loses no write, but it costs intact stores their votes.
-                        case FENCE_WITHOUT_SOURCES -> Set.of(Rule.NOT_READABLE);
-                        case RETRIES_STARVE -> Set.of(Rule.NOT_RECOVERED);
-                        default -> OF_HISTORIES;
-                    };
-            if (rules.stream().anyMatch(expected::contains)) {
-                System.out.println(
-                        bug + ": found by seed " + seed + ", the " + (tried + 1) + ". that was tried, as " + rules);
-                return;
-            }
-        }
-        fail(bug + ": not found within " + SEEDS + " seeds");
+            return rules.stream().anyMatch(expected::contains) ? rules.toString() : null;
+        });
+
+        System.out.println(bug + ": " + found);
     }
 
     /** The bug causes the failure, not its setup: without the bug, the same faults, clocks and quorums pass. */
@@ -95,11 +96,12 @@ class PlantedBugTest {
     }
 
     @Test
-    void shouldLoseWritesWhenRepairOverwrites() {
+    void shouldLoseWritesWhenRepairOverwrites() throws Exception {
         final Set<Rule> rules = new TreeSet<>();
-        for (long seed = 0; seed < SEEDS && !rules.contains(Rule.LOST_WRITE); seed++) {
+        System.out.println(PinnedSeed.find(PlantedBug.REPAIR_OVERWRITES, LOST_WRITE_SEED, SEEDS, seed -> {
             rules.addAll(rulesBroken(seed, PlantedBug.REPAIR_OVERWRITES));
-        }
+            return rules.contains(Rule.LOST_WRITE) ? rules.toString() : null;
+        }));
         assertTrue(
                 rules.containsAll(EnumSet.of(Rule.LOST_WRITE, Rule.NOT_LINEARIZABLE, Rule.VERSION_ORDER)),
                 () -> "overwritten values are lost and unseen again, but found were " + rules);

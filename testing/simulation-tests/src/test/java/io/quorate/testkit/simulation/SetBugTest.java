@@ -8,6 +8,7 @@ import io.quorate.testkit.simulation.PlantedSource.Edit;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,7 +26,7 @@ final class SetBugTest {
     @SuppressWarnings("ImmutableEnumChecker") // its list cannot be changed
     enum Bug {
         STATE_IMPLIES_NO_PROMISE(
-                0, in("AtomicExchange", "answer.setHeld(ReplicaReply.STORED, stateTimestamp, stateBallot);", "")),
+                2, in("AtomicExchange", "answer.setHeld(ReplicaReply.STORED, stateTimestamp, stateBallot);", "")),
         IMMEDIATE_SET_PASSES_A_HIGHER_STATE(
                 "shouldWinWhenAFinishedWriteCameFromAClockThatIsAhead",
                 in("AtomicExchange", "!isOrderedSet(written)", "!isShortSet")),
@@ -35,7 +36,7 @@ final class SetBugTest {
                         "AtomicExchange",
                         "if (kind != ReplicaRequest.READ_PAIR && !isOrderedSet(written))",
                         "if (isOrderedSet(written)) { answer.setHeld(ReplicaReply.STORED, 0, 0); } else if (kind != ReplicaRequest.READ_PAIR)")),
-        LINEAGE_CLAIMS_TO_KNOW_THE_PAST(0, in("Envelope", "FLOOR_AT, entry.version().timestamp()", "FLOOR_AT, 0L")),
+        LINEAGE_CLAIMS_TO_KNOW_THE_PAST(2, in("Envelope", "FLOOR_AT, entry.version().timestamp()", "FLOOR_AT, 0L")),
         OLDER_MEMBER_IGNORED(
                 "shouldPrepareWhenOneMemberIsOlder",
                 in("PhaseStart", "|| !current.allHave(NodeFeature.SHORT_SETS)", "")),
@@ -96,20 +97,20 @@ final class SetBugTest {
                 in("Proposer", "proposal.hasAttemptAbove(version)", "false"));
 
         private final String check;
-        private final List<Long> arguments;
+        private final OptionalLong firstSeed;
         final List<Edit> edits;
 
         /** The simulation begins at a seed that finds the bug. */
         Bug(final long firstSeed, final Edit... edits) {
-            this("simulate", List.of(firstSeed), edits);
+            this("simulate", OptionalLong.of(firstSeed), edits);
         }
 
         Bug(final String script, final Edit... edits) {
-            this(script, List.of(), edits);
+            this(script, OptionalLong.empty(), edits);
         }
 
-        Bug(final String check, final List<Long> arguments, final Edit... edits) {
-            this.arguments = arguments;
+        Bug(final String check, final OptionalLong firstSeed, final Edit... edits) {
+            this.firstSeed = firstSeed;
             this.check = check;
             this.edits = List.of(edits);
         }
@@ -124,7 +125,13 @@ final class SetBugTest {
                 .findFirst()
                 .orElseThrow();
         try (URLClassLoader planted = PlantedSource.load(bug.edits, classes)) {
-            final String found = PlantedSource.failureOf(planted, test, bug.check, bug.arguments.toArray());
+            final String found = bug.firstSeed.isEmpty()
+                    ? PlantedSource.failureOf(planted, test, bug.check)
+                    : PinnedSeed.find(
+                            bug,
+                            bug.firstSeed.getAsLong(),
+                            MAX_SEEDS,
+                            seed -> PlantedSource.failureOf(planted, test, bug.check, seed));
 
             assertNotNull(found, "nothing has caught " + bug);
             System.out.println(bug + ": " + found.lines().findFirst().orElseThrow());
@@ -132,9 +139,7 @@ final class SetBugTest {
     }
 
     /** Runs on the planted classes. */
-    void simulate(final Long firstSeed) {
-        for (long seed = firstSeed; seed < firstSeed + MAX_SEEDS; seed++) {
-            assertEquals(List.of(), AtomicSimulation.runWithSets(seed).violations(), "seed " + seed);
-        }
+    void simulate(final Long seed) {
+        assertEquals(List.of(), AtomicSimulation.runWithSets(seed).violations());
     }
 }
