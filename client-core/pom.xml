@@ -76,6 +76,18 @@
   </build>
 
   <profiles>
+    <!-- Minutes of search, for which the second compiler pays. Most modules wait for this one. -->
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>quorate.thorough</name>
+        </property>
+      </activation>
+      <properties>
+        <test.compiler.level>4</test.compiler.level>
+      </properties>
+    </profile>
     <!--
       Fuzzes frames and packets with Jazzer, each target for so many seconds, and runs no other test. A finding ends the build; it is in
       target/fuzz, as is what the fuzzer has learnt, from which it goes on the next time.
