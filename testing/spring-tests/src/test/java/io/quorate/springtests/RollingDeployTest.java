@@ -38,11 +38,13 @@ class RollingDeployTest {
         final List<String> releases = Files.readAllLines(ROOT.resolve("config/releases")).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
-        deployBeside(releases.get(releases.size() - 1).split(" ", -1)[0], folder, (old, today) -> {
-            shareZone(old, today);
-            shareIndex(old, today);
-            shareIndex(today, old);
-        });
+        deployBeside(releases.get(releases.size() - 1).split(" ", -1)[0], folder, RollingDeployTest::shareZoneAndIndex);
+    }
+
+    @Test
+    @Tag("old-releases")
+    void shouldShareSessionsAndLocksWhenOneInstanceIsOfReleaseSix(@TempDir final Path folder) throws Exception {
+        deployBeside("5eec3532", folder, RollingDeployTest::shareZoneAndIndex);
     }
 
     @Test
@@ -111,6 +113,12 @@ class RollingDeployTest {
             }
         }
         checkOrigins(classLog, release);
+    }
+
+    private static void shareZoneAndIndex(final int old, final int today) {
+        shareZone(old, today);
+        shareIndex(old, today);
+        shareIndex(today, old);
     }
 
     private static void shareZone(final int old, final int today) {

@@ -70,6 +70,10 @@ record Release(String name) {
         return sinceSets().contains(this);
     }
 
+    boolean isSinceLimiters() {
+        return all().indexOf(this) >= all().indexOf(new Release("f627b7be"));
+    }
+
     Path jar() {
         return Path.of(System.getProperty(BUILT), name, "lib", "quorate.jar");
     }

@@ -286,6 +286,9 @@ class ReleasedDataIT {
             if (release.isSinceSets()) {
                 SetsAndCaches.check(client, recorded);
             }
+            if (release.isSinceLimiters()) {
+                LimiterWindows.check(client, recorded);
+            }
             for (final String key : List.of("owner", "held-lease")) {
                 final AtomicValue value = keys.get(key);
                 assertEquals(
