@@ -40,7 +40,7 @@ final class SkippedTests {
         tests.skipped.forEach((test, reason) -> System.out.println("SKIPPED " + test + ": " + reason));
         System.out.println("tests that were selected, but skipped: " + tests.skipped.size());
         final List<String> absent = Files.readAllLines(Path.of(args[2])).stream().filter(name -> !tests.hasRun(name)).toList();
-        absent.forEach(name -> System.out.println("FAILED: " + name + " has not run: see above if it was skipped, or correct .ci/fixed-tests"));
+        absent.forEach(name -> System.out.println("FAILED: " + name + " has not run: see above if it was skipped, or correct .ci/required-tests"));
         System.exit(absent.isEmpty() ? 0 : 1);
     }
 

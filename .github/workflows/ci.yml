@@ -25,7 +25,7 @@ jobs:
     uses: ./.github/workflows/script.yml
     with:
       name: gate
-      command: BASE=${{ github.event.pull_request.base.sha }} .ci/run
+      command: .ci/run
 
   release:
     if: github.event_name == 'push' && github.ref_type == 'tag'

@@ -51,6 +51,8 @@ class CiTest {
             TAG.matcher(Files.readString(source))
                     .results()
                     .map(tag -> tag.group(1))
+                    // It only takes a test out of the gate. The test's other tag names the stage.
+                    .filter(tag -> !tag.equals("full"))
                     .filter(tag -> !Pattern.compile("(-Dgroups=|run_tagged )" + tag + "\\s")
                                     .matcher(ci)
                                     .find()
@@ -66,7 +68,7 @@ class CiTest {
     void shouldFindAClassWhenAScriptNamesIt() throws IOException {
         final List<String> named = new ArrayList<>(classesIn("testing/long-suite"));
         named.addAll(classesIn(".ci/stages"));
-        named.addAll(classesIn(".ci/fixed-tests"));
+        named.addAll(classesIn(".ci/required-tests"));
         assertTrue(named.contains("ManySeedsTest"));
 
         named.removeAll(
