@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster of every system test: nodes as an operator starts them, each in a process of its own. Nodes have numbers
+ * Nodes as an operator starts them, each in a process of its own. Prefer {@link NodeServers}, which cost less. Nodes have numbers
  * from 0. In their options and their environment, {@value #NUMBER} stands for that number.
  */
 public final class NodeProcesses implements AutoCloseable {
@@ -119,7 +119,11 @@ public final class NodeProcesses implements AutoCloseable {
 
     /** A linearizable client that knows of the first node only, and whose operations a busy machine does not fail. */
     public QuorateClientBuilder client() {
-        return client(address(0)).consistency(Consistency.LINEARIZABLE).requestTimeout(Duration.ofSeconds(30));
+        return linearizableClient(address(0));
+    }
+
+    static QuorateClientBuilder linearizableClient(final String target) {
+        return client(target).consistency(Consistency.LINEARIZABLE).requestTimeout(Duration.ofSeconds(30));
     }
 
     /** The URL of these servers, with the {@linkplain NodeTransport#chosen() chosen} transport. */
@@ -228,14 +232,14 @@ public final class NodeProcesses implements AutoCloseable {
 
     /** Starts {@code quorate cluster} in a process, which the test can watch or kill. */
     public Program begin(final String command, final String... more) throws IOException {
-        final Program program = Program.start(folder, clusterLine(command, more));
+        final Program program = Program.start(folder, clusterLine(ring, command, more));
         started.add(program);
         return program;
     }
 
     /** Runs {@code quorate cluster} in the test's JVM, and returns its output. */
     public String succeed(final String command, final String... more) {
-        return outputOf(Cli.run(clusterLine(command, more)));
+        return outputOf(Cli.run(clusterLine(ring, command, more)));
     }
 
     /** Runs any command of a release, and returns its output. */
@@ -250,7 +254,7 @@ public final class NodeProcesses implements AutoCloseable {
         return outputOf(command.end(TIMEOUT_S));
     }
 
-    private String[] clusterLine(final String command, final String... more) {
+    static String[] clusterLine(final @Nullable String ring, final String command, final String... more) {
         Objects.requireNonNull(ring, "quorate cluster needs a ring source: use withRing");
         return Stream.concat(Stream.of("cluster", command, "--ring=" + ring), Stream.of(more))
                 .toArray(String[]::new);

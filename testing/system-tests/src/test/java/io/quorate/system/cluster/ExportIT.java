@@ -14,8 +14,10 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.SyncOptions;
 import io.quorate.redis.TestRedis;
 import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeServers;
 import io.quorate.system.NumberedKeys;
 import io.quorate.testkit.internal.Poll;
 import java.nio.charset.StandardCharsets;
@@ -85,10 +87,8 @@ class ExportIT {
         return one;
     }
 
-    private String startNodes(final String name, final String... options) throws Exception {
-        final NodeProcesses nodes = opened(NodeProcesses.start(Files.createDirectory(temp.resolve(name)), options));
-        nodes.awaitVotes();
-        return "quorate://" + nodes.target() + PATIENT;
+    private String urlOf(final NodeServers nodes) {
+        return "quorate://" + opened(nodes).target() + PATIENT;
     }
 
     private String startRedis() {
@@ -115,7 +115,7 @@ class ExportIT {
 
     @Test
     void shouldFindEqualKeysWhenTheyMoveThroughMemoryRedisAndDisk() throws Exception {
-        String from = startNodes("memory");
+        String from = urlOf(NodeServers.inMemory());
         final QuorateClient source = opened(QuorateClient.connect(from));
         final List<byte[]> keys = Stream.generate(() -> randomBytes(1 + random.nextInt(100)))
                 .limit(400)
@@ -141,10 +141,7 @@ class ExportIT {
         final Cli.Result first = succeeded(Cli.run("export", "--target=" + from));
         assertTrue(first.err().contains("left out 1 lease"), first.err());
 
-        for (final String to : List.of(
-                startRedis(),
-                startNodes("disk", "--data=" + temp.resolve("data" + NodeProcesses.NUMBER)),
-                startNodes("last"))) {
+        for (final String to : List.of(startRedis(), urlOf(NodeServers.onDisk(temp)), urlOf(NodeServers.inMemory()))) {
             final String export =
                     succeeded(Cli.run("export", "--target=" + from)).out();
             assertTrue(
@@ -248,45 +245,42 @@ class ExportIT {
     }
 
     @Test
-    void shouldListEachKeyOnceWhenNodesAreStaleKilledAndChanged() throws Exception {
-        final NodeProcesses ring = opened(NodeProcesses.withRing(temp, Map.of()));
-        ring.init(3, "--repair-every=0s");
+    void shouldListEachKeyOnceWhenNodesAreStaleStoppedAndChanged() throws Exception {
+        final NodeServers ring = opened(NodeServers.withRing(temp, 3));
         final String url = "quorate://" + ring.address(0) + PATIENT;
         final QuorateClient client = opened(QuorateClient.connect(url));
         write(client, 500, LISTED);
-        ring.node(2).kill();
+        ring.stop(2);
         change(client);
-        ring.launch(2, "--repair-every=0s");
-        ring.awaitVote(2);
+        ring.restart(2, NodeServers.WITHOUT_REPAIRS);
         Poll.until("the client uses all", () -> NodeStatuses.areHealthy(client));
 
-        assertTrue(assertListsAll(client, url, () -> ring.node(1).kill()).contains("retrying"));
+        assertTrue(assertListsAll(client, url, () -> ring.stop(1)).contains("retrying"));
 
-        ring.launch(1);
-        ring.awaitVote(1);
-        ring.launch(3);
+        ring.restart(1, node -> node);
+        ring.launch(3, node -> node);
         assertTrue(assertListsAll(client, url, () -> ring.succeed("add", ring.address(3)))
                 .contains("have changed"));
         // They pull so slowly that the removal stays under way.
         for (int number = 0; number < 3; number++) {
-            ring.node(number).kill();
-            ring.launch(number, "--pull-rate=1k");
-            ring.awaitVote(number);
+            ring.stop(number);
+            ring.restart(number, node -> node.syncOptions(new SyncOptions(0, 1_000, SyncOptions.NEVER)));
         }
         final long epoch = client.ringHealth().epoch();
-        final Program removal = ring.begin("remove", ring.address(3));
+        final Program removal = opened(Program.start(temp, ring.clusterLine("remove", ring.address(3))));
         Poll.until(
                 "the removal has begun", () -> client.ringHealth().epoch() > epoch && NodeStatuses.areHealthy(client));
         assertListsAll(client, url, () -> {});
         assertTrue(Program.isAlive(removal.pid()));
 
         assertIncomplete(export(url, () -> {
-            ring.node(1).kill();
-            ring.node(2).kill();
+            ring.stop(1);
+            ring.stop(2);
         }));
     }
 
     @Test
+    @Tag("full")
     void shouldListEachKeyOnceWhenRedisServersAreStaleAndKilled() throws Exception {
         final String url = startRedis();
         final QuorateClient client = opened(QuorateClient.connect(url));
@@ -303,6 +297,7 @@ class ExportIT {
     }
 
     @Test
+    @Tag("full")
     void shouldUseTheNextRedisServerAndEndWhenRightsToScanAreMissing() {
         final String url = startRedis();
         final QuorateClient client = opened(QuorateClient.connect(url));
@@ -329,10 +324,10 @@ class ExportIT {
             succeeded(Cli.run("redis", "configure", "--target=" + url, "--write-quorum=1"));
             redis.get(0).kill();
         } else {
-            final NodeProcesses nodes = opened(NodeProcesses.start(temp, "--write-quorum=1"));
-            nodes.awaitVotes();
-            url = "quorate://" + nodes.target() + PATIENT;
-            nodes.kill(0);
+            final NodeServers nodes =
+                    NodeServers.inMemory(node -> node.syncOptions(SyncOptions.DEFAULT.withWriteQuorum(1)));
+            url = urlOf(nodes);
+            nodes.stop(0);
         }
 
         final Cli.Result result = Cli.run("export", "--target=" + url);
@@ -343,6 +338,7 @@ class ExportIT {
     }
 
     @Test
+    @Tag("full")
     void shouldCompleteAnImportWhenItIsRepeatedAfterAnOutage() throws Exception {
         final String url = startRedis().replace(PATIENT, "?dial-timeout=30s");
         final Path file = Files.write(
@@ -374,8 +370,12 @@ class ExportIT {
 
     /** {@code testing/long-suite export} does this with a million. */
     @Test
+    @Tag("full")
     void shouldNeedASmallHeapAndDisturbNoLoadWhenManyKeysGoInAndOut() throws Exception {
-        final String url = startNodes("nodes").replace(PATIENT, "?dial-timeout=30s");
+        // Processes, so that the test's own garbage pauses no node.
+        final NodeProcesses nodes = opened(NodeProcesses.start(temp));
+        nodes.awaitVotes();
+        final String url = "quorate://" + nodes.target() + "?dial-timeout=30s";
         final Path file = temp.resolve("keys.jsonl");
         final List<String> lines = IntStream.range(0, MANY)
                 .mapToObj(i -> String.format(Locale.ROOT, "{\"key\":\"many/%09d\",\"value\":\"%0100d\"}", i, i))

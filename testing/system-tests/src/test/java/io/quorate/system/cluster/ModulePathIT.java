@@ -6,7 +6,7 @@ import com.dynatrace.hash4j.hashing.Hashing;
 import io.quorate.QuorateClient;
 import io.quorate.internal.modules.NoContentHandlers;
 import io.quorate.internal.tls.TlsFiles;
-import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeServers;
 import io.quorate.testkit.internal.Jvm;
 import io.quorate.transport.direct.DirectTransport;
 import java.io.File;
@@ -45,15 +45,14 @@ class ModulePathIT {
             }
             """;
 
-    private static NodeProcesses nodes;
+    private static NodeServers nodes;
 
     @TempDir
     private Path folder;
 
     @BeforeAll
-    static void startNodes(@TempDir final Path data) throws Exception {
-        nodes = NodeProcesses.start(data);
-        nodes.awaitVotes();
+    static void startNodes() throws Exception {
+        nodes = NodeServers.inMemory();
     }
 
     @AfterAll
@@ -69,11 +68,13 @@ class ModulePathIT {
 
     /** Gradle puts it there, since it has no module name. */
     @Test
+    @Tag("full")
     void shouldRunWhenHdrHistogramIsOnTheClassPath() throws Exception {
         assertRuns("io.quorate", jars(BitUtil.class), jars(Histogram.class));
     }
 
     @Test
+    @Tag("full")
     void shouldRunWhenAgronaHasItsOlderModuleName() throws Exception {
         final Path older = Path.of(getClass().getResource("/older/agrona.jar").toURI());
 

@@ -12,6 +12,7 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeServers;
 import io.quorate.system.NumberedKeys;
 import io.quorate.version.Version;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The life of backups, with processes: from a cluster that loses a folder, into another one. */
+/** The life of backups: from a cluster that loses a folder, into another one. */
 @Timeout(600)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the folder of a running node cannot be moved")
 @Tag("slow")
@@ -48,22 +49,22 @@ class RestoreIT {
         return temp.resolve("backup-" + number).toString();
     }
 
-    private Cli.Result backUp(final NodeProcesses cluster, final int number) {
-        return Cli.run("node", "backup", "--data=" + cluster.data(number), backup(number));
+    private Cli.Result backUp(final Path data, final int number) {
+        return Cli.run("node", "backup", "--data=" + data, backup(number));
     }
 
-    private void assertBacksUp(final NodeProcesses cluster, final int number) {
-        final Cli.Result made = backUp(cluster, number);
+    private void assertBacksUp(final Path data, final int number) {
+        final Cli.Result made = backUp(data, number);
         assertEquals(ExitCode.OK, made.exitCode(), made::toString);
         assertTrue(made.err().contains("epoch 1, 3 members, complete"), made::toString);
     }
 
     @Test
+    @Tag("full")
     void shouldHaveEveryKeyAndVersionAndNoDeletedKeyWhenThreeBackupsGoIntoFiveOtherNodes() throws Exception {
         try (NodeProcesses old = NodeProcesses.withRing(Files.createDirectory(temp.resolve("old")), Map.of());
-                NodeProcesses next = NodeProcesses.withRing(Files.createDirectory(temp.resolve("new")), Map.of())) {
+                NodeServers next = NodeServers.withRing(Files.createDirectory(temp.resolve("new")), 5)) {
             makeBackups(old);
-            next.init(5);
             final String target = "--target=" + NodeProcesses.url(next.address(4));
             final String checkpoint = "--checkpoint=" + temp.resolve("new/quorate-restore.checkpoint");
 
@@ -72,9 +73,11 @@ class RestoreIT {
             assertTrue(gaps.err().contains("add the data of more of the members"), gaps::toString);
             assertEquals(0, IntStream.range(0, 5).mapToLong(next::keyCount).sum());
 
-            final Program killed = next.begin("restore", "--rate=50", backup(0), backup(1), backup(2));
-            killed.awaitErr("restored [0-9]+ of " + KEYS + " keys");
-            killed.kill();
+            try (Program killed = Program.start(
+                    temp.resolve("new"), next.clusterLine("restore", "--rate=50", backup(0), backup(1), backup(2)))) {
+                killed.awaitErr("restored [0-9]+ of " + KEYS + " keys");
+                killed.kill();
+            }
             final Cli.Result resumed =
                     Cli.run("cluster", "restore", target, checkpoint, backup(0), backup(1), backup(2));
 
@@ -107,7 +110,7 @@ class RestoreIT {
             NumberedKeys.forEach(KEYS, number -> client.async()
                     .put(NumberedKeys.key(number), NumberedKeys.value(number))
                     .thenAccept(put -> versions.put(number, put.version())));
-            assertBacksUp(old, 0);
+            assertBacksUp(old.data(0), 0);
             NumberedKeys.forEach(KEYS / 10, tenth -> client.async().delete(NumberedKeys.key(10 * tenth)));
         }
 
@@ -117,16 +120,16 @@ class RestoreIT {
         assertTrue(stopped.err().contains("start the node with an empty folder"), stopped::toString);
 
         old.node(1).kill();
-        assertBacksUp(old, 1);
+        assertBacksUp(old.data(1), 1);
         old.launch(2, ONLY_BY_HAND);
         old.node(2).awaitOut("listening on ");
-        final Cli.Result joining = backUp(old, 2);
+        final Cli.Result joining = backUp(old.data(2), 2);
         assertEquals(ExitCode.USAGE, joining.exitCode(), joining::toString);
         assertTrue(joining.err().contains("repeat it when the node votes"), joining::toString);
 
         old.launch(1, ONLY_BY_HAND);
         old.awaitVote(2);
-        assertBacksUp(old, 2);
+        assertBacksUp(old.data(2), 2);
         assertEquals(
                 KEYS + " keys whole, 0 problems\n",
                 Cli.run("node", "check", "--data=" + backup(2)).out());
@@ -137,9 +140,8 @@ class RestoreIT {
 
     @Test
     void shouldKeepValuesVersionsAndExpiryWhenAtomicKeysGoIntoAnotherCluster() throws Exception {
-        try (NodeProcesses old = NodeProcesses.withRing(Files.createDirectory(temp.resolve("old")), Map.of());
-                NodeProcesses next = NodeProcesses.withRing(Files.createDirectory(temp.resolve("new")), Map.of())) {
-            old.init(3, ONLY_BY_HAND);
+        try (NodeServers old = NodeServers.withRing(Files.createDirectory(temp.resolve("old")), 3);
+                NodeServers next = NodeServers.withRing(Files.createDirectory(temp.resolve("new")), 4)) {
             final AtomicValue counter;
             final AtomicValue session;
             try (QuorateClient client = old.client().connect()) {
@@ -153,13 +155,12 @@ class RestoreIT {
                 client.atomic().delete("deleted");
             }
             for (int number = 0; number < 3; number++) {
-                assertBacksUp(old, number);
-                old.node(number).kill();
+                assertBacksUp(old.data(number), number);
+                old.stop(number);
                 assertTrue(Files.readAllLines(Path.of(backup(number), "store.properties"))
                         .contains("format=2"));
             }
 
-            next.init(4);
             next.succeed("restore", "--checkpoint=" + temp.resolve("checkpoint"), backup(0), backup(1), backup(2));
 
             try (QuorateClient client = next.client().connect()) {

@@ -9,12 +9,11 @@ import io.quorate.KeyResult;
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.Cli;
 import io.quorate.metrics.Counter;
-import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeServers;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.GrpcWire;
 import io.quorate.version.Version;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,15 +42,14 @@ final class SetsIT {
     private static final int SETS = 200;
     private static final String UNARY = "unary";
 
-    private static NodeProcesses nodes;
+    private static NodeServers nodes;
 
     private final List<QuorateClient> clients = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
     @BeforeAll
-    static void start(@TempDir final Path folder) throws Exception {
-        nodes = NodeProcesses.start(folder);
-        nodes.awaitVotes();
+    static void start() throws Exception {
+        nodes = NodeServers.inMemory();
     }
 
     @AfterAll

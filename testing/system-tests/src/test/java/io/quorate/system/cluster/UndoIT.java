@@ -13,6 +13,7 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeServers;
 import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,9 +46,7 @@ final class UndoIT {
 
     @Test
     void shouldBringTheOldValuesBackWhenTheAdviceOfARestoreIsFollowed() throws Exception {
-        try (NodeProcesses nodes =
-                NodeProcesses.start(temp, OptimizedNodes.ENVIRONMENT, "--data=data-{n}", "--warmup=0s")) {
-            nodes.awaitVotes();
+        try (NodeServers nodes = NodeServers.onDisk(temp)) {
             url = "quorate://" + nodes.target() + PATIENT;
             try (QuorateClient client = QuorateClient.connect(url);
                     Lease lease = client.atomic()
@@ -67,7 +66,7 @@ final class UndoIT {
                         "102 keys kept a newer write or delete",
                         run("cluster", "restore", "--checkpoint=" + temp + "/checkpoint", temp + "/b0", temp + "/b1"));
 
-                nodes.kill(2);
+                nodes.stop(2);
                 says("wrote " + (KEYS + 2) + " keys", run("import", "--overwrite", exportFromBackups()));
 
                 assertEquals("good".repeat(25), client.get("user/99").text());

@@ -7,7 +7,7 @@ import io.quorate.load.Json;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
-import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeServers;
 import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Loads of real nodes, cut off in the middle. */
 @Tag("slow")
 @Timeout(300)
+@Tag("full")
 class LoadIT {
 
     private static final int KEYS = 40_000;
@@ -36,7 +37,7 @@ class LoadIT {
     @Test
     void shouldGoOnWhereItWasWhenItIsKilledAndThenInterrupted() throws Exception {
         Program.assumeInterruptsAreHeard();
-        try (NodeProcesses nodes = NodeProcesses.start(temp)) {
+        try (NodeServers nodes = NodeServers.inMemory()) {
             final int killedAt;
             // One key at a time, so that it cannot be through before it is killed.
             try (Program first = start(nodes, "load", "--max-in-flight=1")) {
@@ -80,7 +81,7 @@ class LoadIT {
         }
     }
 
-    private Program start(final NodeProcesses nodes, final String command, final String... more) throws IOException {
+    private Program start(final NodeServers nodes, final String command, final String... more) throws IOException {
         final List<String> args = new ArrayList<>(List.of(
                 command,
                 "--target=" + nodes.url(),
@@ -94,7 +95,7 @@ class LoadIT {
         return Program.start(temp, args.toArray(String[]::new));
     }
 
-    private Cli.Result end(final NodeProcesses nodes, final String command, final String... more) throws Exception {
+    private Cli.Result end(final NodeServers nodes, final String command, final String... more) throws Exception {
         try (Program program = start(nodes, command, more)) {
             return program.end();
         }

@@ -7,7 +7,7 @@ import io.quorate.load.Json;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
-import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeServers;
 import io.quorate.system.project.KubernetesManifests;
 import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
@@ -30,7 +30,7 @@ class MeetIT {
 
     @Test
     void shouldMergeWhatAllShardsDidWhenTheyMeet() throws Exception {
-        try (NodeProcesses nodes = NodeProcesses.start(temp)) {
+        try (NodeServers nodes = NodeServers.inMemory()) {
             final List<Program> shards = start(nodes);
             final List<Cli.Result> results = new ArrayList<>();
             for (final Program shard : shards) {
@@ -55,8 +55,9 @@ class MeetIT {
     }
 
     @Test
+    @Tag("full")
     void shouldBeSuspectWhenAShardIsKilled() throws Exception {
-        try (NodeProcesses nodes = NodeProcesses.start(temp)) {
+        try (NodeServers nodes = NodeServers.inMemory()) {
             final List<Program> shards = start(nodes);
             shards.get(2).awaitErr("(?m)^ +[0-9]+ s  ");
             shards.get(2).kill();
@@ -77,7 +78,7 @@ class MeetIT {
         return status.equals("INVALID") ? "SUSPECT" : status;
     }
 
-    private List<Program> start(final NodeProcesses nodes) throws IOException {
+    private List<Program> start(final NodeServers nodes) throws IOException {
         final String meet = Ports.address();
         final List<String> args = KubernetesManifests.argsOf(KubernetesManifests.read("load.yaml", "Job"));
         assertTrue(args.contains("--shard=auto/" + SHARDS), args.toString());

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.gson.JsonParser;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.program.ExitCode;
-import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeServers;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.RedisServers;
@@ -59,6 +59,7 @@ class SharedServerIT {
     }
 
     @Test
+    @Tag("full")
     void shouldKeepOtherKeysWhenALoadDoesNotFitIntoRedis() throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess redis = RedisServers.start(temp, "--maxmemory", "16mb")) {
@@ -77,6 +78,7 @@ class SharedServerIT {
     }
 
     @Test
+    @Tag("full")
     void shouldKeepOtherKeysWhenALoadDoesNotFitIntoRedisReplicas() throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess redis = RedisServers.start(temp, "--maxmemory", "16mb")) {
@@ -105,8 +107,7 @@ class SharedServerIT {
 
     @Test
     void shouldKeepOtherKeysWhenALoadDoesNotFitIntoNodes() throws Exception {
-        try (NodeProcesses nodes = NodeProcesses.start(temp, "--max-memory=16M")) {
-            nodes.awaitVotes();
+        try (NodeServers nodes = NodeServers.inMemory(node -> node.maxMemoryBytes(16_000_000))) {
             final String target = "quorate://" + nodes.target();
             assertEquals(
                     ExitCode.OK,
@@ -133,6 +134,7 @@ class SharedServerIT {
         SHORT + " --keys=11500, 2",
         "search --keys=1 --mix=insert=1 --from=3k --probe=1s --settle=1s --warmup=0s --slo=errors<1%, 1"
     })
+    @Tag("full")
     void shouldStopInTimeWhenALoadNeedsMoreThanEstimated(final String line, final int exitCode) throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess redis =
@@ -149,6 +151,7 @@ class SharedServerIT {
 
     @ParameterizedTest
     @CsvSource({"'lognormal:256,8192', 2000, true", "'list:256*999,500000*1', 2000, true", "500000, 20, false"})
+    @Tag("full")
     void shouldSlowAClosedLoopWhenItsValuesInFlightDoNotFit(final String sizes, final int keys, final boolean fits)
             throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
@@ -166,6 +169,7 @@ class SharedServerIT {
     }
 
     @Test
+    @Tag("full")
     void shouldLeaveEtcdWritableWhenOverwritesFillItsHistory() throws Exception {
         assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
         try (ServerGroup etcd = EtcdServers.start(1, temp, "http", "--quota-backend-bytes=8000000");
@@ -184,6 +188,7 @@ class SharedServerIT {
     }
 
     @Test
+    @Tag("full")
     void shouldLeaveEtcdWritableWhenItsFileIsNearlyFullOfSmallGaps() throws Exception {
         assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
         try (ServerGroup etcd = EtcdServers.start(1, temp, "http", "--quota-backend-bytes=8000000")) {

@@ -4,8 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.internal.files.ReleaseNumber;
-import io.quorate.system.NodeProcesses;
-import java.nio.file.Path;
+import io.quorate.system.NodeServers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,7 +35,7 @@ class ContendedClaimsIT {
     private static final int CLAIMS = 5_000;
     private static final long WORK_NS = 100_000;
 
-    private static NodeProcesses nodes;
+    private static NodeServers nodes;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<AutoCloseable> clients = new ArrayList<>();
@@ -46,9 +44,8 @@ class ContendedClaimsIT {
     private final AtomicLong lastToken = new AtomicLong();
 
     @BeforeAll
-    static void start(@TempDir final Path folder) throws Exception {
-        nodes = NodeProcesses.start(folder);
-        nodes.awaitVotes();
+    static void start() throws Exception {
+        nodes = NodeServers.inMemory();
     }
 
     @AfterAll
@@ -66,6 +63,7 @@ class ContendedClaimsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"lock", "lease"})
+    @Tag("full")
     void shouldLeaveNobodyInDoubtWhenAllClientsAreNew(final String kind) throws Exception {
         compete(kind + "/new", CLAIMS, TODAY, TODAY, TODAY, TODAY);
     }

@@ -8,6 +8,7 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.RateLimiter;
 import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeServers;
 import io.quorate.system.NodeTransport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,12 +39,11 @@ class RivalsIT {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<AutoCloseable> clients = new ArrayList<>();
-    private NodeProcesses nodes;
+    private NodeServers nodes;
 
     @BeforeEach
     void start(@TempDir final Path folder) throws Exception {
-        nodes = NodeProcesses.start(folder, "--data=" + folder.resolve("data-" + NodeProcesses.NUMBER));
-        nodes.awaitVotes();
+        nodes = NodeServers.onDisk(folder);
     }
 
     @AfterEach
@@ -56,7 +56,7 @@ class RivalsIT {
     }
 
     @Test
-    void shouldCountAndLimitExactlyWhenANodeIsKilled() throws Exception {
+    void shouldCountAndLimitExactlyWhenANodeStops() throws Exception {
         final AtomicInteger allowed = new AtomicInteger();
         final List<Callable<Void>> work = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
@@ -66,7 +66,7 @@ class RivalsIT {
             work.add(() -> {
                 for (int call = 0; call < 1_000; call++) {
                     if (limiter.tryAcquire("ada").allowed() && allowed.incrementAndGet() == 2_000) {
-                        nodes.kill(1);
+                        nodes.stop(1);
                     }
                     if (call % 10 == 0) {
                         keys.increment("counter", 1);
