@@ -26,6 +26,7 @@ class AllocationGateTest {
     private final ByteArrayOutputStream table = new ByteArrayOutputStream();
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void shouldFailWhenABenchmarkAllocatesMoreThanItMay() throws RunnerException {
         final List<String> faults = check(Map.of("allocatesAlways", 0.0, "allocatesSometimes", 0.0));
@@ -37,6 +38,7 @@ class AllocationGateTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldPassWhenNothingAllocatesMoreThanItMay() throws RunnerException {
         assertEquals(List.of(), check(Map.of("allocatesNothing", 0.0, "allocatesAlways", 24.0)));
         assertTrue(table.toString(StandardCharsets.UTF_8).contains("ok        " + PREFIX), table::toString);
@@ -44,6 +46,7 @@ class AllocationGateTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldFailWhenABenchmarkOfTheBaselineIsNotThere() throws RunnerException {
         final List<String> faults = check(Map.of("allocatesNothing", 0.0, "allocatesNothingYet", 0.0));
         assertEquals(1, faults.size(), faults::toString);

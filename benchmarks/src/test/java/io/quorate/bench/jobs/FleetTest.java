@@ -22,6 +22,7 @@ class FleetTest {
 
     @Test
     @Tag("timed") // the clients have their default timeouts
+    @Tag("full")
     void shouldDoEveryJobWhenTheStoreIsRedis(@TempDir final Path folder) throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess redis = RedisServers.start(folder)) {

@@ -24,6 +24,7 @@ class CompareTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldMeasureEverySideWhenThroughputIsCompared() throws Exception {
         final List<Map<String, Object>> rows = run(
                 "throughput",
@@ -61,6 +62,7 @@ class CompareTest {
 
     @Tag("timed") // an open loop fails if it stalls for as long as its round
     @Test
+    @Tag("full")
     void shouldReportPercentilesWhenTheLoopIsOpen() throws Exception {
         final List<Map<String, Object>> rows = run(
                 "latency",
@@ -76,6 +78,7 @@ class CompareTest {
 
     @Tag("timed") // an open loop fails if it stalls for as long as its round
     @Test
+    @Tag("full")
     void shouldReportBothWhenLargePutsAreMixedIn() throws Exception {
         final List<Map<String, Object>> rows = run(
                 "mixedLarge",

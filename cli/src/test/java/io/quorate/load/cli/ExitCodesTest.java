@@ -83,6 +83,7 @@ class ExitCodesTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"--slo=p99<1us", "--slo=errors<50%"})
+    @Tag("full")
     void shouldSayThatTheRateWasNotHeldBeforeWhatWasMissed(final String objective) throws IOException {
         final Path out = temp.resolve("run");
         final Cli.Result result =
@@ -260,6 +261,7 @@ class ExitCodesTest {
                 // So slow that what a busy machine adds does not count.
                 "1|--target=sim:service=80ms --from=20 --max=20 --slo=p99<1ms",
             })
+    @Tag("full")
     void shouldTellWhatASearchFound(final int exitCode, final String options) throws IOException {
         Cli.Result result = search(0, options);
         for (int i = 1; i < TRIES && result.exitCode() == ExitCode.RATE_NOT_HELD; i++) {
@@ -277,6 +279,7 @@ class ExitCodesTest {
     @ParameterizedTest
     @Tag("slow")
     @ValueSource(strings = {"search --from=30k --slo=p99<1s --probe=1s", "sweep --rates=30k --duration=1s"})
+    @Tag("full")
     void shouldSayThatTheGeneratorIsTheLimit(final String command) throws IOException {
         final Path out = temp.resolve("run");
         final Cli.Result result =

@@ -166,6 +166,7 @@ final class AtomicSearchTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldFindAViolationWhenAReadTakesThePromiseFirst() {
         readsPromiseFirst = true;
 
@@ -181,6 +182,7 @@ final class AtomicSearchTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldBeLinearizableWhenPreparesAreConditional() {
         assertNull(search(new Role(1, false, 1, 3).updating(), new Role(2, false, 1, 2).updating()));
         assertTrue(outcomes.stream().anyMatch(told -> told.get(0).get(0).number() == 11));
@@ -202,6 +204,7 @@ final class AtomicSearchTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldFindAViolationWhenAReleaseIsNotTheNextStep() {
         releaseBeatsAll = true;
 
@@ -211,6 +214,7 @@ final class AtomicSearchTest {
     @ParameterizedTest
     @Tag("slow")
     @ValueSource(ints = {1, 3})
+    @Tag("full")
     void shouldBuildOnNoReplacedValueWhenASetSkipsItsPrepare(final int clockOfSetter) {
         impliesPromise = true;
         assertNull(searchSet(clockOfSetter));
@@ -220,6 +224,7 @@ final class AtomicSearchTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldFindAViolationWhenAStateImpliesNoPromise() {
         assertNotNull(searchSet(3));
     }

@@ -28,6 +28,7 @@ class ComparisonTest {
     /** Noise that is independent from second to second, and noise that lasts. */
     @ParameterizedTest
     @CsvSource({"0.03, 0", "0.03, 0.6"})
+    @Tag("full")
     void shouldTellASlowDownOfATenthFromNone(final double wander, final double memory) {
         final SimulatedRun server = new SimulatedRun(SECONDS, PER_SECOND, wander, memory);
         int found = 0;

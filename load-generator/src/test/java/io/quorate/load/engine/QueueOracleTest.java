@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a load must show of a queue whose waits are known from theory. */
 @Tag("slow")
+@Tag("full")
 class QueueOracleTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);

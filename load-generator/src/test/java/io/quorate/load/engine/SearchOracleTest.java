@@ -111,6 +111,7 @@ class SearchOracleTest {
     }
 
     @Test
+    @Tag("full")
     void shouldFindTheCapacityOfAServerWithFixedTimes() throws InterruptedException {
         final double capacity = root(rate -> 1 - waitAtMost(LIMIT_MS - SERVICE_MS, rate / 1_000) - 0.01);
 
@@ -119,6 +120,7 @@ class SearchOracleTest {
     }
 
     @Test
+    @Tag("full")
     void shouldFindTheCapacityOfAServerWithoutMemory() throws InterruptedException {
         final double capacity = 1_000 / SERVICE_MS - 1_000 * Math.log(100) / LIMIT_MS;
 

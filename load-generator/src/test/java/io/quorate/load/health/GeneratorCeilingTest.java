@@ -22,6 +22,7 @@ class GeneratorCeilingTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldTellWhatTheGeneratorCanDoAndAllocateNothingMeanwhile() {
         final Ceiling ceiling = new GeneratorCeiling(TimeUnit.MILLISECONDS.toNanos(200)).measure();
         assertTrue(ceiling.opsPerSecond() > 1_000, ceiling.toString());

@@ -135,6 +135,7 @@ class NodeServerTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldForgetAnOldPromiseWhenItHasNoRingSource() throws Exception {
         final String address = freeAddresses(1).get(0);
         try (NodeServer keeping = NodeServer.builder()

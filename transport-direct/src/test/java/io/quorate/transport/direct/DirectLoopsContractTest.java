@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract with several event loops, whatever this machine's default is. */
 @Tag("slow")
+@Tag("full")
 class DirectLoopsContractTest {
 
     @Nested

@@ -33,6 +33,7 @@ class SilentNodesTest {
     @Tag("timed")
     @ParameterizedTest
     @ValueSource(strings = {"1", "4", "stream", "unary"})
+    @Tag("full")
     void shouldServeWithinFiveSecondsWhenAllConnectionsAreDropped(final String kind) throws IOException {
         final int port = Ports.take();
         try (Firewall firewall = new Firewall(port);

@@ -182,6 +182,7 @@ final class AsyncLeaseTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldRefuseFuturesButGrantLeasesWhenResultsPileUpBehindBlockedContinuations() {
         final Thread test = Thread.currentThread();
         final CompletableFuture<Void> mayReturn = new CompletableFuture<>();

@@ -229,6 +229,7 @@ class LockCommandTest {
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
+    @Tag("full")
     void shouldKillADescendantOnlyAtTheSecondSignalWhenInterrupted(final Parent parent) throws Exception {
         assumeTrue(OS.LINUX.isCurrentOs(), "only Linux shows the marks of orphans");
         final String script = "(trap 'sleep 6; echo spared' TERM; echo started; " + AWAIT_GO + ") & wait";
@@ -244,6 +245,7 @@ class LockCommandTest {
     @ParameterizedTest
     @CsvSource({"true", "false"})
     @Tag("slow")
+    @Tag("full")
     void shouldKillTheOrphanOfAnInnerLockWhenTheOuterOneFails(final boolean dies) throws Exception {
         final String script = "(sh -c 'trap \"\" TERM; echo child $$; exec sleep 150' &); sleep 150";
         final String[] args = Stream.concat(
@@ -272,6 +274,7 @@ class LockCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldChangeNothingButTheTokenWhenTheLauncherRunsTheCommand() throws Exception {
         Files.writeString(
                 folder.resolve("probe"),
@@ -288,6 +291,7 @@ class LockCommandTest {
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
+    @Tag("full")
     void shouldPassSignalsOnAndStopOrphansWhenTheCommandEnds(final Parent parent) throws Exception {
         assumeTrue(OS.LINUX.isCurrentOs(), "only Linux shows the marks of orphans");
         final String script = "for s in USR1 USR2 ALRM; do trap \"echo got $s\" $s; done; (sleep 150 & echo child $!); "

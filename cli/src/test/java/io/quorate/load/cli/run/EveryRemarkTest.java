@@ -132,6 +132,7 @@ class EveryRemarkTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("rows")
+    @Tag("full")
     void shouldShowItInTextJsonAndHtmlWhenALoadHasARemark(final Row row) throws IOException {
         for (final String command : row.commands()) {
             final Cli.Result result = load(command, row);

@@ -65,6 +65,7 @@ class OneVerdictTest {
         silent        | --mix=get=1 --at=100ms:false  | command failed  | 1   | 1     | 6       |       |
         silent-blocks | --mix=get=1                   | are not valid   | 5   | 5     | 6       | 5     | 5
         """)
+    @Tag("full")
     void shouldNameItOrSayThatItDidNotCheckWhenALoadHasTrouble(
             final String flaws,
             final String options,

@@ -70,6 +70,7 @@ class PlantedLossTest {
         "SET,       true,  found, found,  lag",
         "DEL,       true,  found, found,  lag"
     })
+    @Tag("full")
     void shouldFindItOrSayWhyNotWhenALossIsPlanted(
             final String kind, final boolean isTrace, final String usual, final String expiring, final String lagging)
             throws IOException {

@@ -44,6 +44,7 @@ class SimulateCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldJudgeLinearizableRuns() {
         final Cli.Result result =
                 simulate("--seeds=20", "--n=3", "--r=2", "--w=2", "--consistency=linearizable", "--skew=50ms");
@@ -68,6 +69,7 @@ class SimulateCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldMeasureQuorumsThatNeedNotMeet() {
         final Cli.Result result = simulate("--seeds=10", "--r=1", "--w=1", "--consistency=eventual");
 
@@ -79,6 +81,7 @@ class SimulateCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldMeasureWhatSkewCosts() {
         final Cli.Result result = simulate("--seeds=10", "--n=3", "--skew=50ms");
 
@@ -113,6 +116,7 @@ class SimulateCommandTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldFindAPlantedBugAndTellHowToRunItAgain() throws IOException {
         // Seed 2 finds the bug too, but no smaller run of it does.
         final Path folder = temp.resolve("histories");
@@ -147,6 +151,7 @@ class SimulateCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldTellHowManySeedsFailWhenItKeepsGoing() {
         final Cli.Result result = simulate("--seeds=20", "--first-seed=5", "--keep-going", "--plant=REPAIR_OVERWRITES");
 

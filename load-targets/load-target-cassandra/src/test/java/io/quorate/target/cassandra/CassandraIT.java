@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Against one real node, which wants a password and offers TLS. */
 @Tag("slow")
+@Tag("full")
 class CassandraIT extends TargetContract {
 
     private static final String USER = "cassandra";

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("full")
 class HazelcastClusterIT {
 
     private static final int KEYS = 200;

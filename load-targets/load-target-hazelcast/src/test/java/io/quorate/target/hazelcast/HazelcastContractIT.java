@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("full")
 class HazelcastContractIT extends TargetContract {
 
     @TempDir

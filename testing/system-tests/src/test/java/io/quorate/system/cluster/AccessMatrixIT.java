@@ -63,6 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 @Timeout(600)
+@Tag("full")
 class AccessMatrixIT {
     private static final String HOST = "127.0.0.1";
     private static final Duration DAY = Duration.ofDays(1);

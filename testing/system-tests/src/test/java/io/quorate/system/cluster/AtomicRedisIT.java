@@ -38,6 +38,7 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("slow")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
+@Tag("full")
 class AtomicRedisIT {
     private static final long SECONDS = Long.getLong("quorate.atomic.seconds", 0);
     private static final long SEED = Long.getLong("quorate.atomic.seed", System.nanoTime() & Integer.MAX_VALUE);

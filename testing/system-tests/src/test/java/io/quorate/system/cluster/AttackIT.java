@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @Timeout(300)
+@Tag("full")
 class AttackIT {
 
     private static final String HOST = "127.0.0.1";

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("timed")
 @Timeout(240)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
+@Tag("full")
 class BatchesIT {
 
     private static final int THREADS = 8;

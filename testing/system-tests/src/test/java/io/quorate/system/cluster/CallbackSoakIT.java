@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
+@Tag("full")
 class CallbackSoakIT {
 
     private static final long SECONDS = Long.getLong("quorate.soak.seconds", 10);

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Node processes go from three to five and back, one is reweighted and a dead one replaced. Clients work meanwhile, and nothing may fail, unless in doubt. */
 @Timeout(900)
 @Tag("slow")
+@Tag("full")
 class ChangingClusterIT {
 
     private static final int OUTAGE_S = Integer.getInteger("quorate.outage.seconds", 1);

@@ -42,6 +42,7 @@ class ClusterIT {
     private Path temp;
 
     @Test
+    @Tag("full")
     void shouldReadInOneProcessWhatAnotherHasWritten() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(temp)) {
             final Cli.Result put = Program.run(temp, with(nodes.target(), "put", "user/1", "Ada"));
@@ -61,6 +62,7 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("full")
     void shouldLoseNothingWhenANodeIsKilledUnderLoad() throws Exception {
         final int keys = 200;
         final double rate = 200;
@@ -128,6 +130,7 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("full")
     void shouldFailFastWithoutAQuorumAndRecoverWhenNodesAreBack() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(
                         temp, "--data", temp.resolve("data-").toString() + NodeProcesses.NUMBER);

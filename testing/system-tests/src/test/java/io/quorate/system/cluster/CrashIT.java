@@ -60,6 +60,7 @@ class CrashIT {
     private Path temp;
 
     @Test
+    @Tag("full")
     void shouldLoseNothingWhenProcessesAreKilled() throws Exception {
         assertEquals(0, violations(null, "always", CYCLES), () -> "seed " + SEED);
     }
@@ -71,6 +72,7 @@ class CrashIT {
 
     /** Otherwise the other tests would say nothing. */
     @Test
+    @Tag("full")
     void shouldNoticeLossesWhenNothingIsSynced() throws Exception {
         allAtOnce = 1;
         assertTrue(violations(new PowerLoss(temp), "none", 2) > 0, () -> "seed " + SEED);

@@ -135,6 +135,7 @@ final class EveryCommandIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("full")
     void shouldWorkOrNameTheCauseWhenTheClusterIsDistant(final boolean isRedis) throws Exception {
         Files.writeString(temp.resolve("file.jsonl"), "{\"key\":\"junk/1\",\"value\":\"x\"}\n");
         try (DistantCluster started = isRedis ? new DistantCluster.OfRedis() : new DistantCluster.OfNodes(temp)) {
@@ -168,6 +169,26 @@ final class EveryCommandIT {
     }
 
     @Test
+    void shouldLeaveTheirNamesakesAloneWhenNodesAreReachedByForwardedPorts() throws Exception {
+        try (DistantCluster nodes = new DistantCluster.OfNodes(temp)) {
+            cluster = nodes;
+            run("ring --wait-healthy=2m").expect(0, "members  3");
+            final Supplier<String> foreign = startForeign();
+            final String before = foreign.get();
+
+            for (final Row row :
+                    Stream.concat(ON_BOTH.stream(), ON_NODES.stream()).toList()) {
+                if (row.command().matches("ring|put|get|export|cluster (reset-clock|repair|add|remove)")) {
+                    check(row, Situation.FOREIGN_CLUSTER_AT_THE_NAMES);
+                }
+            }
+
+            assertEquals(before, foreign.get());
+        }
+        assertEquals("", String.join("\n", faults));
+    }
+
+    @Test
     void shouldServeFromOutsideWhenRedisReplicasRestartOrLoseTheirData() throws Exception {
         try (DistantCluster.OfRedis redis = new DistantCluster.OfRedis()) {
             cluster = redis;
@@ -192,6 +213,7 @@ final class EveryCommandIT {
     }
 
     @Test
+    @Tag("full")
     void shouldLeaveNoMarkOnAnotherRedisClusterWhenAllTunnelsBreak() throws Exception {
         try (DistantCluster.OfRedis redis = new DistantCluster.OfRedis()) {
             cluster = redis;

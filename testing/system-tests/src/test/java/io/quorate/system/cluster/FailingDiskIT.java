@@ -98,6 +98,7 @@ class FailingDiskIT {
     }
 
     @Test
+    @Tag("full")
     void shouldServeOnAndLoseNothingWhenTheSyncOfOneOfThreeNodesFails() throws Exception {
         final PowerLoss disk = new PowerLoss(temp);
         try (NodeProcesses nodes = NodeProcesses.start(temp, "--data=" + temp.resolve("data-") + NodeProcesses.NUMBER);
@@ -141,6 +142,7 @@ class FailingDiskIT {
     }
 
     @Test
+    @Tag("full")
     void shouldVoteWithoutItsPeersWhenTheOperatorAcceptsTheLoss() throws Exception {
         final String address = Ports.address();
         try (Program node = Program.start(
@@ -167,6 +169,7 @@ class FailingDiskIT {
     }
 
     @Test
+    @Tag("full")
     void shouldNotCallAFullDiskDamagedWhenTheNodeStarts() throws Exception {
         final PowerLoss disk = new PowerLoss(temp);
         disk.fillDisk();

@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What the change feed tells a client that may read only one prefix. */
 @Tag("timed")
 @Timeout(120)
+@Tag("full")
 final class FeedAccessIT {
     private static final Duration PATIENT = Duration.ofSeconds(60);
     private static final String PREFIX = "orders/";

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Many subscribers of a node process with a small heap, which ends at its first OutOfMemoryError. */
 @Tag("slow")
 @Timeout(300)
+@Tag("full")
 final class FeedMemoryIT {
     private static final Duration PATIENT = Duration.ofSeconds(60);
     private static final int HALF = 250;

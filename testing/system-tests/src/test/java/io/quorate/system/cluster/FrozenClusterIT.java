@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whether a stall of real processes shows in full: three nodes are stopped for 6 s of the 10 s of a load. */
 @Tag("timed")
 @Timeout(300)
+@Tag("full")
 class FrozenClusterIT {
 
     private static final double MS = 1e6;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("timed")
 @Timeout(400)
+@Tag("full")
 class KilledNodeIT {
 
     private static final int SECONDS = Integer.getInteger("quorate.killed.seconds", 36);

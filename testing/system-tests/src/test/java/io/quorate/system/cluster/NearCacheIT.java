@@ -119,6 +119,7 @@ final class NearCacheIT {
     }
 
     @Test
+    @Tag("full")
     void shouldMissNoWriteWhenReaderAndWriterShareOneNode() {
         cluster.cut(CLIENT_A, NODE_0);
         cluster.cut(CLIENT_B, NODE_1);
@@ -126,12 +127,14 @@ final class NearCacheIT {
     }
 
     @Test
+    @Tag("full")
     void shouldMissNoWriteWhenTheReaderHearsOnlyANodeThatMissesIt() {
         cluster.isolate(CLIENT_B, NODE_0);
         assertNoCopyOutlasts(write());
     }
 
     @Test
+    @Tag("full")
     void shouldMissNoWriteWhenAnswersFromBeforeItArriveLate() {
         cluster.cut(CLIENT_A, NODE_0);
         cluster.cutOneWay(NODE_1, CLIENT_B);
@@ -156,6 +159,7 @@ final class NearCacheIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
+    @Tag("full")
     void shouldFailNoReadAndKeepCopiesAgainWhenANodeIsKilled() throws InterruptedException {
         cluster.kill(NODE_2);
         assertAllSucceedAndSee(System.nanoTime());

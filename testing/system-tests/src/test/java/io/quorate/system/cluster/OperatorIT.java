@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
+@Tag("full")
 class OperatorIT {
 
     private static final int SEQUENCES = Integer.getInteger("quorate.operator.sequences", 2);

@@ -162,6 +162,7 @@ final class PartitionIT {
     }
 
     @Test
+    @Tag("full")
     void shouldLeaveAPutInDoubtWhenLinksToTheMajorityFailOneWay() throws Exception {
         start();
         for (final RelayedCluster.Machine node : List.of(NODE_1, NODE_2)) {
@@ -188,6 +189,7 @@ final class PartitionIT {
     }
 
     @Test
+    @Tag("full")
     void shouldPullWhatANodeHasMissedWhenItReachesItsPeersAgain() throws Exception {
         start("--repair-every=1s");
         final QuorateClient ofOneNode = connect(

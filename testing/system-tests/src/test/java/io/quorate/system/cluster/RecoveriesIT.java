@@ -48,6 +48,7 @@ class RecoveriesIT {
 
     /** The other test would say nothing if this one found no loss. */
     @Test
+    @Tag("full")
     void shouldLoseTheLastStoresWhenTheyAreSyncedLater() throws Exception {
         final Cli.Result result = recover(50);
 

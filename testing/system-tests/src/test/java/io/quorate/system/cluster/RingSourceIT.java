@@ -36,11 +36,13 @@ class RingSourceIT {
     private Path temp;
 
     @Test
+    @Tag("full")
     void shouldServeTheRingInAFile() throws Exception {
         assertServes("file:" + temp.resolve("ring.json"));
     }
 
     @Test
+    @Tag("full")
     void shouldServeTheRingInEtcd() throws Exception {
         assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
         try (ServerGroup servers = EtcdServers.start(1, temp, "http")) {

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Certificates that are replaced again and again, on nodes and client, while operations go on. */
 @Tag("slow")
 @Timeout(600)
+@Tag("full")
 class RotationIT {
     private static final int ROTATIONS = 20;
     private static final int THREADS = 4;

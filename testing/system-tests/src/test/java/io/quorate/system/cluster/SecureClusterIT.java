@@ -30,6 +30,7 @@ class SecureClusterIT {
     private Path temp;
 
     @Test
+    @Tag("full")
     void shouldServeOnlyThoseWithACertificateWhenNodesAskForOne() throws Exception {
         final Cli.Result made = Cli.run("certs", "--out=" + temp.resolve("certs"), "127.0.0.1", "app.example");
         assertEquals(0, made.exitCode(), made.toString());
@@ -91,6 +92,7 @@ class SecureClusterIT {
     }
 
     @Test
+    @Tag("full")
     void shouldTakePkcs12FilesWhenTheirPasswordIsInAFileOrTheEnvironment() throws Exception {
         final Path password = Files.writeString(temp.resolve("password"), "secret\n");
         final Cli.Result made = Cli.run(
@@ -140,6 +142,7 @@ class SecureClusterIT {
     }
 
     @Test
+    @Tag("full")
     void shouldEncryptALoadWhenItStartsItsOwnNodes() throws Exception {
         final Cli.Result run = Program.run(
                 temp, "run", "--target=local", "--tls", "--rate=200", "--duration=2s", "--warmup=1s", "--out=out");

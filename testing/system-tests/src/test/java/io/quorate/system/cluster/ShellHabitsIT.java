@@ -55,6 +55,7 @@ class ShellHabitsIT {
     }
 
     @Test
+    @Tag("full")
     void shouldAnswerInALineWhenAUserAsksWhatIsStored() throws Exception {
         final String[] command = {
             "up", "--data=" + temp.resolve("data"), "--port=" + Ports.takeRange(NodeProcesses.COUNT)

@@ -70,6 +70,7 @@ class UrlIT {
     }
 
     @Test
+    @Tag("full")
     void shouldTakeTheClustersSettingsWhenAStrayMemberAnswersFirst() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(temp, "--replication-factor=2")) {
             nodes.awaitVotes();
@@ -133,6 +134,7 @@ class UrlIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"quorate", "quorate+grpc", "quorate+redis"})
+    @Tag("full")
     void shouldLetTheTransportDialLongerWhenOnlyTheClientHasADialTimeout(final String scheme) throws Exception {
         try (ServerSocket silent = new ServerSocket(Ports.take(), 8, InetAddress.getLoopbackAddress())) {
             final String url = scheme + "://127.0.0.1:" + silent.getLocalPort() + "?dial-timeout=5500ms";

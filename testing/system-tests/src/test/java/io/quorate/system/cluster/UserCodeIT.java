@@ -87,16 +87,19 @@ class UserCodeIT {
     }
 
     @Test
+    @Tag("full")
     void shouldEndEveryOtherCallWhenUserCodeMisbehavesOverGrpc() throws Exception {
         misbehaveEverywhere(() -> QuorateClient.builder("quorate+grpc://" + nodes.target()));
     }
 
     @Test
+    @Tag("full")
     void shouldEndEveryOtherCallWhenUserCodeMisbehavesInProcess() throws Exception {
         misbehaveEverywhere(() -> QuorateClient.builder("quorate+embedded://"));
     }
 
     @Test
+    @Tag("full")
     void shouldEndEveryOtherCallWhenUserCodeMisbehavesOnRedis() throws Exception {
         final String[] durable = {"--appendonly", "yes", "--appendfsync", "always"};
         try (TestRedis a = TestRedis.start(durable);
@@ -189,6 +192,7 @@ class UserCodeIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
+    @Tag("full")
     void shouldBoundItsThreadsAndKeepDeadlinesWhenThousandsOfContinuationsBlock(final int loops) throws Exception {
         // With a listener, the answers of blocking calls take the way of user code.
         final ClientListener listener = new ClientListener() {

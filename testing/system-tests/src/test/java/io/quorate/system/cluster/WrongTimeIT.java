@@ -57,6 +57,7 @@ final class WrongTimeIT {
     }
 
     @Test
+    @Tag("full")
     void shouldNameTheClockAndKeepNoHarmWhenOneMachineIsWrong() throws Exception {
         start(Map.of());
         restart(0, at("+60m"));
@@ -126,6 +127,7 @@ final class WrongTimeIT {
     }
 
     @Test
+    @Tag("full")
     void shouldWarnAndShortenTheTtlWhenOnlyTheNodesWereAhead() throws Exception {
         start(at("+1d"));
         final String shorten = "atomic shorten-ttl --prefix=code/ --by=24h --yes";
@@ -149,6 +151,7 @@ final class WrongTimeIT {
     }
 
     @Test
+    @Tag("full")
     void shouldServeInPlaceWhenAllNodesStartOnSnapshotsOfDifferentMoments() throws Exception {
         start(Map.of());
         assertSays(0, "", run("put plain value"));

@@ -59,6 +59,7 @@ class ApplicationLoadsIT {
     }
 
     @Test
+    @Tag("full")
     void shouldFindNothingWrongWhenANodeIsKilled() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(temp)) {
             nodes.awaitVotes();
@@ -76,6 +77,7 @@ class ApplicationLoadsIT {
     }
 
     @Test
+    @Tag("full")
     void shouldSweepAndShardWhenLoopsAreClosed() throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess redis = RedisServers.start(temp)) {

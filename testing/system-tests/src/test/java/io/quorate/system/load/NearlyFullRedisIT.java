@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Random loads on a Redis cache that holds an application's keys. */
 @Tag("slow")
 @Timeout(1_200)
+@Tag("full")
 class NearlyFullRedisIT {
     private static final int LOADS = Integer.getInteger("quorate.guard.loads", 20);
     private static final int FOREIGN_KEYS = 5_000;

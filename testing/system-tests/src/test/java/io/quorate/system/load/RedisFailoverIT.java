@@ -70,6 +70,7 @@ class RedisFailoverIT {
     }
 
     @Test
+    @Tag("full")
     void shouldFindNoViolationWhenSlotsMoveUnderLoad() throws Exception {
         try (RedisCluster cluster = RedisCluster.start(temp, 3, 3)) {
             final String reshard =
@@ -94,6 +95,7 @@ class RedisFailoverIT {
     }
 
     @Test
+    @Tag("full")
     void shouldReportExactlyTheLostWritesWhenAPrimaryDiesAheadOfItsReplica() throws Exception {
         try (RedisCluster cluster = RedisCluster.start(
                 temp, 3, 3, "--cluster-node-timeout", "2000", "--cluster-replica-validity-factor", "0")) {
@@ -127,6 +129,7 @@ class RedisFailoverIT {
     }
 
     @Test
+    @Tag("full")
     void shouldFindTwoHoldersWhenAPrimaryDiesAheadOfItsReplica() throws Exception {
         try (RedisCluster cluster = RedisCluster.start(
                 temp, 3, 3, "--cluster-node-timeout", "1000", "--cluster-replica-validity-factor", "0")) {

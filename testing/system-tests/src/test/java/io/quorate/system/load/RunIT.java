@@ -61,6 +61,7 @@ class RunIT {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldKeepResultsWhenItIsInterrupted() throws Exception {
         Program.assumeInterruptsAreHeard();
         try (Program run = start("--rate=100", "--duration=10m", "--warmup=1s", "--progress=plain")) {
@@ -83,6 +84,7 @@ class RunIT {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldNotLeaveNodesBehindWhenItIsInterruptedBeforeTheLoad() throws Exception {
         Program.assumeInterruptsAreHeard();
         try (Program run = start("--keys=10M")) {
@@ -113,6 +115,7 @@ class RunIT {
 
     @Test
     @Tag("timed")
+    @Tag("full")
     void shouldBeginTogetherWhenShardsAreToldTheSameInstant() throws Exception {
         // The first start of a build makes the class archive, which must not use up the time.
         assertEquals(ExitCode.OK, Program.run(temp, "--version").exitCode());

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The packaged program, which has no JUnit in it, simulates. */
 @Tag("slow")
 @Timeout(300)
+@Tag("full")
 class SimulateIT {
 
     @TempDir

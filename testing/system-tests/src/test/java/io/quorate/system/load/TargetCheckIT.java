@@ -49,6 +49,7 @@ class TargetCheckIT {
     }
 
     @Test
+    @Tag("full")
     void shouldReportOldValuesWhenRedisGoesBackToAnOldDump() throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess redis = RedisServers.start(temp);
@@ -65,6 +66,7 @@ class TargetCheckIT {
     }
 
     @Test
+    @Tag("full")
     void shouldMeasureAgesWhenAReplicaOfRedisLosesItsPrimary() throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess primary = RedisServers.start(temp, "--repl-diskless-sync-delay", "0");
@@ -92,6 +94,7 @@ class TargetCheckIT {
     }
 
     @Test
+    @Tag("full")
     void shouldFindNothingWrongWhenClientsShareKeysOnEtcd() throws Exception {
         assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
         try (ServerGroup etcd = EtcdServers.start(1, temp, "http")) {
@@ -129,6 +132,7 @@ class TargetCheckIT {
     }
 
     @Test
+    @Tag("full")
     void shouldFindNothingWrongWhenAMemberOfEtcdIsFrozen() throws Exception {
         assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
         try (ServerGroup etcd = EtcdServers.start(3, temp, "http");

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows docs/tutorial.md: saves its files, runs its commands, and finds the lines that it shows. Only ports and process IDs differ. */
 @Tag("timed") // no call may fail, with the default timeouts
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
+@Tag("full")
 class TutorialIT {
 
     private static final Pattern FILE = Pattern.compile("(?s)<!-- file: (\\S+) -->\\n```java\\n(.*?)```");

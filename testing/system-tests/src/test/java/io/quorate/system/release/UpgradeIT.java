@@ -127,6 +127,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("full")
     void shouldExcludeEachOtherWhenClientsOfTheLastReleaseCompeteOnRedis() throws Exception {
         assertExclusionOnRedis(last);
     }

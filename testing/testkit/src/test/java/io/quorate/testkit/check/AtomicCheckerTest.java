@@ -10,7 +10,7 @@ import io.quorate.version.Version;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Histories by hand. That the checker finds real bugs is shown by {@code AtomicBugTest}. */
+/** Histories by hand. That the checker finds real bugs is shown by {@code SourceBugTest}. */
 final class AtomicCheckerTest {
 
     private static final AtomicChecker.Expiry EXACT = new AtomicChecker.Expiry(0, 0);
