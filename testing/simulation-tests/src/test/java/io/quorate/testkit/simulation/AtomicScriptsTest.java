@@ -53,7 +53,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Schedules of atomic keys that random seeds rarely find, on real nodes and clients. {@link AtomicBug} names their bugs. */
+/** Schedules of atomic keys that random seeds rarely find, on real nodes and clients. {@link AtomicBugs} names their bugs. */
 @ExtendWith(QuietLogs.class)
 final class AtomicScriptsTest {
 

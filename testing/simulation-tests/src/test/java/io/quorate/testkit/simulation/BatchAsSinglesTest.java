@@ -78,7 +78,7 @@ final class BatchAsSinglesTest {
         }
     }
 
-    void compare(final Long seed) {
+    void compare(final long seed) {
         assertIterableEquals(
                 new Run(seed).story(BatchAsSinglesTest::singles),
                 new Run(seed).story(BatchAsSinglesTest::batch),

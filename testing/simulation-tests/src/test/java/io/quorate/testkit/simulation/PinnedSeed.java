@@ -18,7 +18,7 @@ final class PinnedSeed {
     private PinnedSeed() {}
 
     /** Returns the first seed that finds the bug, and what it has found. */
-    static String find(final Enum<?> bug, final long pinned, final int maxSeeds, final Trial trial)
+    static String find(final String bug, final long pinned, final int maxSeeds, final Trial trial)
             throws ReflectiveOperationException {
         for (long seed = pinned; seed < pinned + maxSeeds; seed++) {
             final String found = trial.run(seed);

@@ -30,6 +30,6 @@ final class PinnedSeedTest {
     }
 
     private static String findFrom(final long pinned) throws ReflectiveOperationException {
-        return PinnedSeed.find(PlantedBug.NO_FENCE, pinned, 100, seed -> seed == 70 ? "lost" : null);
+        return PinnedSeed.find("NO_FENCE", pinned, 100, seed -> seed == 70 ? "lost" : null);
     }
 }

@@ -61,7 +61,7 @@ class PlantedBugTest {
                     default -> OF_HISTORIES;
                 };
 
-        final String found = PinnedSeed.find(bug, FIRST_SEEDS.getOrDefault(bug, 0), SEEDS, seed -> {
+        final String found = PinnedSeed.find(bug.name(), FIRST_SEEDS.getOrDefault(bug, 0), SEEDS, seed -> {
             final Set<Rule> rules = rulesBroken(seed, bug);
             return rules.stream().anyMatch(expected::contains) ? rules.toString() : null;
         });
@@ -98,7 +98,7 @@ class PlantedBugTest {
     @Test
     void shouldLoseWritesWhenRepairOverwrites() throws Exception {
         final Set<Rule> rules = new TreeSet<>();
-        System.out.println(PinnedSeed.find(PlantedBug.REPAIR_OVERWRITES, LOST_WRITE_SEED, SEEDS, seed -> {
+        System.out.println(PinnedSeed.find(PlantedBug.REPAIR_OVERWRITES.name(), LOST_WRITE_SEED, SEEDS, seed -> {
             rules.addAll(rulesBroken(seed, PlantedBug.REPAIR_OVERWRITES));
             return rules.contains(Rule.LOST_WRITE) ? rules.toString() : null;
         }));

@@ -6,10 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.AccessibleObject;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +27,7 @@ final class PlantedSource {
 
     private static final List<String> SOURCES =
             List.of("client-core/src/main/java", "server/storage-node/src/main/java", "testing/testkit/src/main/java");
+    private static final Map<String, Path> FILES = filesByName();
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     /** Replaces a piece that stands once in a class. White space in the piece is ignored. */
@@ -45,26 +42,6 @@ final class PlantedSource {
     static URLClassLoader load(final List<Edit> edits, final Path classes) throws IOException {
         compile(edited(edits), classes);
         return new PlantedLoader(classes);
-    }
-
-    /** Runs a test, and returns null if it passes. Only a failed assertion counts: any other exception says that the edit has broken something else. */
-    static String failureOf(
-            final ClassLoader planted, final Class<?> test, final String name, final Object... arguments)
-            throws ReflectiveOperationException {
-        final Class<?> scripts = planted.loadClass(test.getName());
-        final Constructor<?> constructor = scripts.getDeclaredConstructor();
-        final Method script = scripts.getDeclaredMethod(
-                name, Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new));
-        AccessibleObject.setAccessible(new AccessibleObject[] {constructor, script}, true);
-        try {
-            script.invoke(constructor.newInstance(), arguments);
-            return null;
-        } catch (final InvocationTargetException e) {
-            if (!(e.getCause() instanceof AssertionError)) {
-                throw e;
-            }
-            return "script: " + e.getCause().getMessage();
-        }
     }
 
     /** The edited sources, by class. Fails unless each piece stands exactly once. */
@@ -98,18 +75,23 @@ final class PlantedSource {
         assertEquals(0, status, () -> errors.toString(StandardCharsets.UTF_8));
     }
 
-    /** The first match counts, so a class of the client hides one of the node with its name. */
     private static String sourceOf(final String className) throws IOException {
+        final Path file = FILES.get(className + ".java");
+        assertNotNull(file, () -> "there is no class " + className);
+        return Files.readString(file);
+    }
+
+    /** The first match counts, so a class of the client hides one of the node with its name. */
+    private static Map<String, Path> filesByName() {
+        final Map<String, Path> byName = new TreeMap<>();
         for (final String folder : SOURCES) {
             try (Stream<Path> files = Files.walk(Path.of("..", "..", folder))) {
-                final Optional<Path> file =
-                        files.filter(path -> path.endsWith(className + ".java")).findFirst();
-                if (file.isPresent()) {
-                    return Files.readString(file.get());
-                }
+                files.forEach(file -> byName.putIfAbsent(file.getFileName().toString(), file));
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
-        throw new AssertionError("there is no class " + className);
+        return byName;
     }
 
     /** Loads all of Quorate anew, the planted classes first. */
@@ -129,22 +111,6 @@ final class PlantedSource {
             }
             final Class<?> loaded = findLoadedClass(name);
             return loaded == null ? findClass(name) : loaded;
-        }
-    }
-
-    /** Plants a bug, and checks that a test fails. One of the classes has a method of that name. */
-    static void assertCaught(
-            final String bug, final List<Edit> edits, final Path classes, final String check, final Class<?>... tests)
-            throws Exception {
-        final Class<?> test = Stream.of(tests)
-                .filter(type -> Stream.of(type.getDeclaredMethods())
-                        .anyMatch(method -> method.getName().equals(check)))
-                .findFirst()
-                .orElseThrow();
-        try (URLClassLoader planted = load(edits, classes)) {
-            final String found = failureOf(planted, test, check);
-            assertNotNull(found, "nothing has caught " + bug);
-            System.out.println(bug + ": " + found.lines().findFirst().orElseThrow());
         }
     }
 }

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each rule of the purge of dead atomic keys, on nodes that never repair by themselves. {@link AtomicBug} names their bugs. */
+/** Each rule of the purge of dead atomic keys, on nodes that never repair by themselves. {@link AtomicBugs} names their bugs. */
 @ExtendWith(QuietLogs.class)
 final class PurgeScriptsTest {
     private static final byte[] KEY = {'k'};
