@@ -44,6 +44,9 @@ final class SimulatedOperator {
     private static final double LONGEST_DOWN_NS = 300e6;
     private static final int ONE_OF_THREE = 3;
 
+    /** As a real server's. It outlasts the pause between handshakes, so that two waiting members read each other. */
+    private static final long SERVER_LOSS_WAIT_NS = 5_000_000_000L;
+
     private final SimulatedWorld world;
     private final List<SimulatedNode> nodes;
     private final SimulatedRing ring;
@@ -169,7 +172,7 @@ final class SimulatedOperator {
                                 && StoreOrigin.of(node.storage().folder().facts())
                                         .lacksData());
         if (hasHappened) {
-            waiting.forEach(SimulatedNode::acceptLoss);
+            waiting.forEach(node -> node.acceptLossAfter(SERVER_LOSS_WAIT_NS));
         }
         return hasHappened;
     }
