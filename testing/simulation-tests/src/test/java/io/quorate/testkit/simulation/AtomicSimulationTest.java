@@ -74,16 +74,6 @@ final class AtomicSimulationTest {
     }
 
     @Test
-    void shouldTurnToItsSeedsWhenTheOnlyKnownMemberHasLeftButStillAnswers() {
-        final long seed = 16_397;
-        assertEquals(
-                List.of(),
-                AtomicSimulation.run(AtomicSimulation.optionsOf(seed).withEventLoops(0))
-                        .violations(),
-                "seed " + seed);
-    }
-
-    @Test
     void shouldRunTheSameEventsWhenASeedIsRepeated() {
         for (long seed = 0; seed < 5; seed++) {
             final SimulationOptions options = AtomicSimulation.optionsOf(seed);

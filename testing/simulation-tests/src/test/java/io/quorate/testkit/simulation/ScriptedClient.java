@@ -70,12 +70,16 @@ final class ScriptedClient implements AutoCloseable, ReplyListener {
 
     /** Sets a replica's answer to requests for its ring. */
     void tell(final int replica, final RingState state, final long store) {
+        tell(replicas.get(replica), state, store);
+    }
+
+    static void tell(final FakeReplica replica, final RingState state, final long store) {
         final ByteBuffer encoded = RingStateCodec.encode(state);
         final byte[] bytes = new byte[encoded.remaining()];
         encoded.get(bytes);
         final TestReply told =
                 TestReply.of(ReplicaReply.VALUE, Version.NONE, bytes).withIncarnation(0, store);
-        replicas.get(replica).answerWith(request -> request.kind() == ReplicaRequest.RING_STATE ? told : null);
+        replica.answerWith(request -> request.kind() == ReplicaRequest.RING_STATE ? told : null);
     }
 
     /** What a replica has been sent for a key, oldest first. */

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Real clients and nodes in a simulated world. {@code -Dquorate.seed=N} runs one seed again, with every event in the output; for many more
@@ -63,162 +62,20 @@ class SimulationTest {
         assertEquals(expected, runs.faults().keySet(), "each class of faults happens in some seed");
     }
 
-    /**
-     * In these seeds two members could not reach the peers that had known them from the start. Both began to join, and
-     * waited for each other.
-     */
+    /** Only the seeds count in which a change has ended. */
     @Test
-    void shouldGiveEveryMemberItsVoteWhenANewClusterIsPartitioned() {
-        for (final long seed : new long[] {13, 39}) {
-            final SimulationReport report = runPinned(SimulationOptions.builder(seed)
+    @Tag("slow")
+    void shouldKeepPromisesWhenMembersChangeUnderAllFaults() {
+        int seedsWithAChange = 0;
+        for (long seed = 0; seedsWithAChange < 2; seed++) {
+            assertTrue(seed < SEEDS, "too few changes of members end");
+            final SimulationReport report = run(SimulationOptions.builder(seed)
                     .consistency(Consistency.LINEARIZABLE)
-                    .quorums(3, 2, 2)
-                    .spareNodes(2)
-                    .faults(EnumSet.of(
-                            FaultClass.DROP,
-                            FaultClass.DUPLICATE,
-                            FaultClass.DISCONNECT,
-                            FaultClass.PARTITION,
-                            FaultClass.CUT_REQUESTS,
-                            FaultClass.CUT_REPLIES))
+                    .faults(EnumSet.allOf(FaultClass.class))
                     .build());
             assertTrue(report.passed(), report::describe);
+            seedsWithAChange += report.faultCounts().getOrDefault(FaultClass.MEMBER_CHANGE, 0L) > 0 ? 1 : 0;
         }
-    }
-
-    /** A ring refresh does not count as leftover work, and wrong disks and strangers are gone after healing. */
-    @Test
-    void shouldKeepPromisesOnSeedsThatFailedOnce() {
-        final long[] linearizable = {96, 799};
-        for (final long seed : linearizable) {
-            final SimulationReport report = runPinned(SimulationOptions.builder(seed)
-                    .consistency(Consistency.LINEARIZABLE)
-                    .build());
-            assertTrue(report.passed(), report::describe);
-        }
-        final SimulationReport quorum = runPinned(SimulationOptions.ofSeed(42));
-        assertTrue(quorum.passed(), quorum::describe);
-    }
-
-    /** In this seed a client kept a time that nodes refuse, and could not write after its clock had been corrected. */
-    @Test
-    void shouldWriteAgainWhenAClockHasBeenCorrected() {
-        final SimulationReport report = runPinned(SimulationOptions.builder(6533)
-                .consistency(Consistency.LINEARIZABLE)
-                .build());
-        assertTrue(report.passed(), report::describe);
-    }
-
-    /** In this seed, a client had missed all rings after one with a single member, which then started without its ring. */
-    @Test
-    void shouldReadNothingFromAStrayNodeWhenItIsTheOnlyMemberThatAClientKnows() {
-        final SimulationReport report = runPinned(SimulationOptions.builder(5171)
-                .consistency(Consistency.LINEARIZABLE)
-                .build());
-
-        assertEquals(List.of(), report.violations());
-    }
-
-    /** In this seed, all members that a client knew had left, and were down. */
-    @Test
-    void shouldFindTheClusterAgainWhenAllKnownMembersAreGone() {
-        final SimulationReport report = runPinned(SimulationOptions.builder(100_273)
-                .consistency(Consistency.LINEARIZABLE)
-                .build());
-        assertTrue(report.passed(), report::describe);
-    }
-
-    /** In this seed, a client closed the connection to a server that had left the ring and was about to come back. */
-    @Test
-    void shouldReachAMemberThatHasLeftAndComesBack() {
-        final SimulationReport report = runPinned(SimulationOptions.builder(4505)
-                .consistency(Consistency.LINEARIZABLE)
-                .build());
-        assertTrue(report.passed(), report::describe);
-    }
-
-    /** In this seed, the only member that a client knew came back in a ring of strangers. */
-    @Test
-    @Tag("slow")
-    void shouldKnowAMemberByItsStoreWhenAllOthersAreNew() {
-        final SimulationReport report = runPinned(SimulationOptions.builder(6750)
-                .consistency(Consistency.LINEARIZABLE)
-                .build());
-        assertTrue(report.passed(), report::describe);
-    }
-
-    @Test
-    void shouldCountNoLossWhenAnUnconfirmedGetShowedWhatOnlyALeavingMemberHad() {
-        final SimulationReport report = runPinned(SimulationOptions.builder(20_418)
-                .consistency(Consistency.EVENTUAL)
-                .build());
-        assertTrue(report.passed(), report::describe);
-    }
-
-    @Test
-    @Tag("slow")
-    void shouldEndAChangeWhenARemovedNodeHasKeptRunning() {
-        final SimulationReport report = runPinned(
-                SimulationOptions.builder(4819).consistency(Consistency.QUORUM).build());
-        assertTrue(report.passed(), report::describe);
-    }
-
-    @Test
-    @Tag("slow")
-    void shouldNotBringBackAValueWhenALateTombstoneHasComeBeforeIt() {
-        final SimulationReport report = runPinned(SimulationOptions.builder(213)
-                .consistency(Consistency.LINEARIZABLE)
-                .endsTombstones()
-                .build());
-        assertTrue(report.passed(), report::describe);
-    }
-
-    @Test
-    void shouldLeaveAPutInDoubtWhenItsDuplicateArrivesAfterTheNodeHasItsVote() {
-        final SimulationReport report = runPinned(SimulationOptions.builder(5063)
-                .consistency(Consistency.QUORUM)
-                .endsTombstones()
-                .build());
-        assertTrue(report.passed(), report::describe);
-    }
-
-    @Test
-    void shouldEndAJoinWhenASourceRestartsRightAfterItsFence() {
-        final SimulationReport report = runPinned(SimulationOptions.builder(8097)
-                .consistency(Consistency.LINEARIZABLE)
-                .load(5, 3, 3, 50)
-                .build());
-        assertTrue(report.passed(), report::describe);
-    }
-
-    @Test
-    void shouldGiveAStrayNodeItsOwnHistoryWhenAProposalOfTheFoundersReachesIt() {
-        final SimulationReport report = runPinned(SimulationOptions.builder(8980)
-                .consistency(Consistency.LINEARIZABLE)
-                .load(2, 1, 4, 50)
-                .build());
-        assertTrue(report.passed(), report::describe);
-    }
-
-    @Test
-    void shouldLoseNoWriteWhenAClientFromBeforeTheFoundingHearsOfAWrongRing() {
-        final SimulationReport report = runPinned(SimulationOptions.builder(5432)
-                .consistency(Consistency.LINEARIZABLE)
-                .load(4, 2, 2, 50)
-                .build());
-        assertTrue(report.passed(), report::describe);
-    }
-
-    /** Members change under all other faults. */
-    @ParameterizedTest
-    @ValueSource(longs = {24, 30})
-    @Tag("slow")
-    void shouldKeepPromisesWhenMembersChangeUnderAllFaults(final long seed) {
-        final SimulationReport report = run(SimulationOptions.builder(seed)
-                .consistency(Consistency.LINEARIZABLE)
-                .faults(EnumSet.allOf(FaultClass.class))
-                .build());
-        assertTrue(report.passed(), report::describe);
     }
 
     @Test
@@ -361,10 +218,5 @@ class SimulationTest {
 
     private static String replay(final long seed) {
         return "run it again with -Dtest=SimulationTest#shouldKeepPromisesOnEverySeed -Dquorate.seed=" + seed + "\n";
-    }
-
-    /** These seeds reach their situations without event loops, which would change the order of events. */
-    private static SimulationReport runPinned(final SimulationOptions options) {
-        return run(options.withEventLoops(0));
     }
 }

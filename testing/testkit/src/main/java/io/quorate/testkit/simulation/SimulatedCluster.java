@@ -214,6 +214,10 @@ final class SimulatedCluster {
         return ring;
     }
 
+    SimulatedOperator operator() {
+        return operator;
+    }
+
     RingSnapshot snapshot() {
         return RingSnapshot.of(ring.ring(), placement);
     }
