@@ -1,9 +1,11 @@
 package io.quorate.testkit.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.quorum.Consistency;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,7 @@ final class FreshSeedsTest {
     private static final int SEEDS = 10;
 
     @ParameterizedTest
-    @EnumSource(names = {"QUORUM", "LINEARIZABLE"})
+    @EnumSource(Consistency.class)
     void shouldKeepEveryGuaranteeWhenKeysArePlain(final Consistency consistency) {
         assertNoViolation(seed -> Simulation.run(
                         SimulationOptions.builder(seed).consistency(consistency).build())
@@ -61,11 +63,26 @@ final class FreshSeedsTest {
         assertNoViolation(seed -> AtomicSimulation.runWithHorizon(seed).report().violations());
     }
 
+    @Test
+    void shouldMissNoOldWriteWhenReadsUseNearCaches() {
+        forEachSeed(SeedChecks::nearCaches);
+    }
+
+    @Test
+    void shouldNeverAllowMoreThanTheLimitWhenClientsShareALimiter() {
+        forEachSeed(seed -> new LimiterSimulationTest().checkAmidFaults(seed));
+    }
+
     private static void assertNoViolation(final LongFunction<List<?>> violationsOfSeed) {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        forEachSeed(seed -> assertEquals(List.of(), violationsOfSeed.apply(seed)));
+    }
+
+    private static void forEachSeed(final LongConsumer check) {
+        for (int i = 0; i < SEEDS; i++) {
+            final long seed = FIRST + i;
             final String replay = "-Dtest=FreshSeedsTest -Dquorate.firstSeed=" + seed;
             System.out.println(replay);
-            assertEquals(List.of(), violationsOfSeed.apply(seed), "repeat it with " + replay);
+            assertDoesNotThrow(() -> check.accept(seed), "repeat it with " + replay);
         }
     }
 }

@@ -74,6 +74,7 @@ final class LimiterSimulationTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void shouldRefuseNothingWhenDemandIsFourFifthsOfTheLimit() {
         for (final Division division : Division.values()) {
@@ -140,18 +141,26 @@ final class LimiterSimulationTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void shouldNeverAllowMoreThanTheLimitWhenAnyFaultsStrike() {
         long full = 0;
         for (long seed = 0; seed < Long.getLong("quorate.limiter.seeds", 100); seed++) {
-            final WindowLimit limit = offerAmidFaults(seed);
-            for (final long count : allowed.values()) {
-                assertTrue(count <= limit.permits(), "seed " + seed + ", " + limit + ": " + allowed);
-                full += count > 0.9 * limit.permits() ? 1 : 0;
-            }
+            full += checkAmidFaults(seed);
         }
         System.out.println(full + " full windows, " + refusals + " refusals, " + failures + " failures");
         assertTrue(full > 0 && failures > 0);
+    }
+
+    /** Returns how many windows were almost full. */
+    long checkAmidFaults(final long seed) {
+        final WindowLimit limit = offerAmidFaults(seed);
+        long full = 0;
+        for (final long count : allowed.values()) {
+            assertTrue(count <= limit.permits(), "seed " + seed + ", " + limit + ": " + allowed);
+            full += count > 0.9 * limit.permits() ? 1 : 0;
+        }
+        return full;
     }
 
     private WindowLimit offerAmidFaults(final long seed) {
