@@ -24,6 +24,7 @@ class ChangeSearchTest {
     @ParameterizedTest
     @EnumSource(value = Bug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     @Tag("slow")
+    @Tag("full")
     void shouldFindWhatBreaksTheProtocol(final Bug bug) {
         final Found found = assertThrows(Found.class, () -> new ChangeSearch(bug, Kind.STAMPED_PUT, Kind.GET).run());
         System.out.println(found.getMessage());

@@ -44,12 +44,14 @@ class OrderSearchTest {
 
     @ParameterizedTest
     @CsvSource({"2,2,PUT,GET", "2,2,PUT,PUT", "1,3,PUT,GET", "3,1,PUT,GET"})
+    @Tag("slow")
     void shouldBeLinearizableWhenSendsFailInDoubt(final int r, final int w, final Kind first, final Kind second) {
         report(search(r, w, VALUES, first, second).anySendMayBeGivenUp());
     }
 
     @ParameterizedTest
     @CsvSource({"2,2,PUT,GET", "2,2,PUT,PUT", "2,2,STAMPED_PUT,GET"})
+    @Tag("slow")
     void shouldSeeTheSameHistoriesWithoutReduction(final int r, final int w, final Kind first, final Kind second) {
         final OrderSearch reduced = search(r, w, VALUES, first, second);
         final OrderSearch whole = search(r, w, VALUES, first, second).unreduced();
@@ -68,6 +70,7 @@ class OrderSearchTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldBeLinearizableWhenGetsAskForLessAndMeetDeletesOrFailedSends() {
         final ModelReads reads = ModelReads.QUORUM_ONE_VALUE;
         report(search(2, 2, new ModelVersions(1), reads, GetMachine.INSTANCE, Kind.PUT, Kind.GET));
@@ -104,6 +107,7 @@ class OrderSearchTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFindAGetThatDoesNotWriteBack() {
         final Setting[] settings = settings(2, 2, VALUES, Kind.PUT, Kind.GET, Kind.GET);
         for (int i = 1; i <= 2; i++) {
@@ -123,6 +127,7 @@ class OrderSearchTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldFindTheLostWriteOfAPutThatTakesItsVersionTooEarly() {
         final Setting[] settings = settings(2, 2, VALUES, Kind.PUT, Kind.PUT, Kind.GET);
         settings[0] = new Setting(Kind.PUT, 1, OrderSearch.N, 1, 2, false, VALUES);

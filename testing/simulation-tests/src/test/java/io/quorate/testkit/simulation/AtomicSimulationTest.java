@@ -24,6 +24,7 @@ final class AtomicSimulationTest {
     private static final int SEEDS = Integer.getInteger("quorate.atomic.seeds", 120);
 
     @Test
+    @Tag("full")
     void shouldKeepEveryGuaranteeWhenAnyFaultsStrike() {
         final Map<AtomicOperation.End, Long> ends = new EnumMap<>(AtomicOperation.End.class);
         final Set<FaultClass> struck = EnumSet.noneOf(FaultClass.class);
@@ -45,6 +46,7 @@ final class AtomicSimulationTest {
 
     /** Only the seeds count in which a key is purged. */
     @Test
+    @Tag("full")
     void shouldBringNothingBackWhenDeadKeysArePurgedAmidFaults() {
         final Map<FaultClass, Long> seedsByFault = new EnumMap<>(FaultClass.class);
         final List<String> failures = new ArrayList<>();

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -71,6 +72,7 @@ final class BatchAsSinglesTest {
     };
 
     @Test
+    @Tag("slow")
     void shouldActLikeSingleCallsWhenRepliesAreTheSame() {
         System.out.println("BatchAsSinglesTest: -Dquorate.seed=" + FIRST);
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The simulation with batches. {@code testing/long-suite batch-seeds} runs many seeds. */
 @ExtendWith(QuietLogs.class)
 @Tag("slow")
+@Tag("full")
 final class BatchSimulationTest {
 
     private static final long FIRST = Long.getLong("quorate.firstSeed", 0);

@@ -82,6 +82,7 @@ final class CrowdedKeyTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"1, 0", "10, 0", "50, 0", "10, 500"})
     void shouldSlowDownButNotCollapseWhenManyClientsCount(final int roundTripMs, final int skewMs) {

@@ -105,6 +105,7 @@ final class CrowdedLeaseTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"1, 5", "10, 5", "50, 5", "10, 0"})
     void shouldServeWaitersInOrderAndAsOftenWhenThereAreMany(final int roundTripMs, final int holdRoundTrips) {
@@ -122,6 +123,7 @@ final class CrowdedLeaseTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldGoOnChangingHandsWhenMostWaitersGiveUp() {
         final int few = new Rotation(new Crowd(3, 50, 0), 5 * SECOND_NS, 1).turns;
 
@@ -141,6 +143,7 @@ final class CrowdedLeaseTest {
 
     @ParameterizedTest
     @CsvSource({"1, false, 1.3", "20, false, 1.9", "20, true, 4.5"})
+    @Tag("slow")
     void shouldServeTheLiveWaitersSoonAndInOrderWhenThoseAheadHaveDied(
             final int dead, final boolean nomineeDies, final double limitS) {
         crowd = new Crowd(dead + 11, 10, 100);
@@ -216,6 +219,7 @@ final class CrowdedLeaseTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldPollAsOneAndKeepTheirOrderWhenWaitersExceedTheQueue() {
         final LeaseHolder first = take(0);
         final List<Integer> order = new ArrayList<>();

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -31,6 +32,7 @@ class LentLoopsTest {
 
     @ParameterizedTest
     @CsvSource({"false, 0", "false, 1", "false, 4", "true, 0", "true, 1", "true, 4"})
+    @Tag("slow")
     void shouldUseFramesBorrowingAndInboxOnlyWhenLoopsAreLent(final boolean isAtomic, final int loops) {
         final Map<String, Integer> events = new HashMap<>();
         for (long seed = 0; seed < SEEDS; seed++) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The promise of local copies, amid every fault. */
 @ExtendWith(QuietLogs.class)
 @Tag("slow")
+@Tag("full")
 final class NearSimulationTest {
     private static final long FIRST = Long.getLong("quorate.firstSeed", 0);
     private static final long SEEDS = Long.getLong("quorate.near.seeds", 150);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * ten round trips for each client. {@code quorate.doubt.seeds} and {@code quorate.firstSeed} choose the seeds.
  */
 @ExtendWith(QuietLogs.class)
+@Tag("slow")
 final class NoDoubtTest {
 
     private static final long FIRST = Long.getLong("quorate.firstSeed", 0);

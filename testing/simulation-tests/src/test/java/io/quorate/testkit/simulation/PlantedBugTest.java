@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(QuietLogs.class)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("slow")
+@Tag("full")
 class PlantedBugTest {
 
     private static final int SEEDS = 200;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(QuietLogs.class)
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 @Tag("slow")
+@Tag("full")
 class SecondJvmTest {
 
     private static final int SEEDS = 6;

@@ -226,6 +226,7 @@ final class SetScriptsTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"1, 0", "1, 100", "10, 0", "10, 500", "50, 100"})
     void shouldFailNothingWhenSixteenClientsSetOneKey(final int roundTripMs, final int skewMs) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The simulation of atomic keys with sets. {@code testing/long-suite set-seeds} runs many seeds. */
 @ExtendWith(QuietLogs.class)
 @Tag("slow")
+@Tag("full")
 final class SetSimulationTest {
 
     private static final long FIRST = Long.getLong("quorate.firstSeed", 0);

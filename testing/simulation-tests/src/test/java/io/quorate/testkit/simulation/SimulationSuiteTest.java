@@ -40,6 +40,7 @@ class SimulationSuiteTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void shouldAddUpWhatSingleSeedsBring() throws InterruptedException {
         final SuiteReport report = run(100, 21, THREADS, false, UnaryOperator.identity());
@@ -69,6 +70,7 @@ class SimulationSuiteTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void shouldReportTheLowestFailingSeedWhateverTheThreads() throws InterruptedException {
         final UnaryOperator<SimulationOptions.Builder> broken =
@@ -86,6 +88,7 @@ class SimulationSuiteTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void shouldTellOfEverySeedWhenItKeepsGoing() throws InterruptedException {
         final List<Long> seeds = new ArrayList<>();
@@ -119,6 +122,7 @@ class SimulationSuiteTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void shouldMeasureWhatIsNotPromised() throws InterruptedException {
         final SuiteReport eventual =
@@ -139,6 +143,7 @@ class SimulationSuiteTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldFindSmallerRunThatFailsInTheSameWay() throws InterruptedException {
         final UnaryOperator<SimulationOptions.Builder> settings =
                 builder -> builder.plantedBug(PlantedBug.REPAIR_OVERWRITES);
@@ -162,6 +167,7 @@ class SimulationSuiteTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void shouldWriteDownWhatHappenedToTheKey() throws InterruptedException {
         final SimulationFailure failure = run(

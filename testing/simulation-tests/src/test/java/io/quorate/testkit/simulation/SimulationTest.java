@@ -38,6 +38,7 @@ class SimulationTest {
             value = Consistency.class,
             names = {"QUORUM", "LINEARIZABLE"})
     @Tag("slow")
+    @Tag("full")
     void shouldKeepPromisesOnEverySeed(final Consistency consistency) throws InterruptedException {
         final Long single = Long.getLong("quorate.seed");
         if (single != null) {
@@ -80,6 +81,7 @@ class SimulationTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldNotBringBackWhatWasDeletedWhenTombstonesEnd() throws InterruptedException {
         final SeedRuns runs = new SeedRuns(
                 seed -> SimulationOptions.builder(seed)
@@ -96,6 +98,7 @@ class SimulationTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldGiveSameEventsWhenSeedIsSame() {
         final Set<Long> hashes = new TreeSet<>();
         for (long seed = 0; seed < SEEDS; seed += 60) {
@@ -123,6 +126,7 @@ class SimulationTest {
 
     /** The first limit of the claim: with faster messages two clients write within one tick of the clock. */
     @Test
+    @Tag("slow")
     void shouldFindWritesOutOfOrderWhenMessagesAreFasterThanClocksTick() {
         final Set<Rule> rules = rulesBroken(
                 "messages of 10 µs", options -> options.minDelayNs(10_000).faults(Set.of()));
@@ -136,6 +140,7 @@ class SimulationTest {
      * replace.
      */
     @Test
+    @Tag("slow")
     void shouldFindWritesOutOfOrderWhenClocksDiffer() {
         final Set<Rule> rules =
                 rulesBroken("clocks ±50 ms", options -> options.maxSkewMs(50).faults(Set.of()));
@@ -145,6 +150,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFindStaleReadsWhenQuorumsDoNotMeet() {
         final Set<Rule> rules = rulesBroken("R=W=1 of 3", options -> options.quorums(3, 1, 1));
 
@@ -153,6 +159,7 @@ class SimulationTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldLoseNothingWhenConsistencyIsEventual() {
         for (long seed = 0; seed < 20; seed++) {
             final SimulationReport report = run(SimulationOptions.builder(seed)
@@ -169,6 +176,7 @@ class SimulationTest {
      */
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldReachEveryKindOfOutcome() {
         final Set<String> reached = new TreeSet<>();
         for (long seed = 0; seed < 20; seed++) {

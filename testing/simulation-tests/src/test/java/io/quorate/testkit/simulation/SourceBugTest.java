@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the checks: plants each {@link SourceBug}. {@code -Dquorate.bugs=set,atomic/NO_FENCE} chooses areas or single bugs. */
 @Tag("slow")
+@Tag("full")
 @ExtendWith(QuietLogs.class)
 final class SourceBugTest {
 

@@ -85,6 +85,7 @@ final class TurnsTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @EnumSource(Trouble.class)
     void shouldTakeTwoRoundTripsPerClientWhenAllAreBusy(final Trouble trouble) {
@@ -235,6 +236,7 @@ final class TurnsTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(ints = {1, 10})
     void shouldFailNoMoreCallsThanWithPausesWhenThereAre200Rivals(final int roundTripMs) {
@@ -263,6 +265,7 @@ final class TurnsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldUseMostTurnsWhenTheQueueIsTooLongForItsCalls() {
         final Crowd crowd = new Crowd(100, 5, 0);
 
