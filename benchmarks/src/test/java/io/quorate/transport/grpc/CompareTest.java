@@ -51,6 +51,7 @@ class CompareTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldTakeLargeValuesAndOtherClustersWhenAskedFor() throws Exception {
         final List<Map<String, Object>> rows = run(
                 "throughput",

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 @Tag("slow")
+@Tag("full")
 class QuorumLoopsTest {
 
     private static final Keys KEYS = new Keys(64, 16);

@@ -48,6 +48,7 @@ class ExitCodesTest {
                 "1|--target=sim:service=2s --max-in-flight=1 --overload=abort",
             })
     @Tag("slow")
+    @Tag("full")
     void shouldTellWhetherARunAchievedWhatItShould(final int exitCode, final String options) throws IOException {
         Cli.Result result = run(0, options);
         for (int i = 1; i < TRIES && result.exitCode() == ExitCode.RATE_NOT_HELD; i++) {
@@ -61,6 +62,7 @@ class ExitCodesTest {
     /** A run waits 10 s for what is under way at its end. What it makes of that is in {@code RunExitCodeTest} too. */
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldFailWhenNothingIsAnswered() throws IOException {
         shouldTellWhetherARunAchievedWhatItShould(ExitCode.FAILED, "--target=sim:service=60s --timeout=200ms");
     }
@@ -127,6 +129,7 @@ class ExitCodesTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldNotCallItAViolationThatAClockWasAhead() throws IOException {
         final Path out = temp.resolve("run");
         try (TestNodes nodes = TestNodes.start(3)) {
@@ -211,6 +214,7 @@ class ExitCodesTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldSayThatTheKeysCouldNotBeWritten() throws IOException {
         try (TestNodes nodes = TestNodes.start(3)) {
             nodes.stop(1);

@@ -19,6 +19,7 @@ class HelpTextTest {
     @ParameterizedTest
     @ValueSource(ints = {80, 97, 110, 200})
     @Tag("slow")
+    @Tag("full")
     void shouldBreakLinesOfEveryCommandAtSpacesOnly(final int width) {
         final CommandLine quorate = Quorate.commandLine();
         help(quorate, width).lines().forEach(line -> assertTrue(line.length() <= width, line));

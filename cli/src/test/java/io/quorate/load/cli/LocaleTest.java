@@ -27,6 +27,7 @@ class LocaleTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldReadArgumentsAndWriteMessagesInUtf8() throws Exception {
         final Cli.Result result = run(temp, "get", "--target=127.0.0.1:1", "--hash=ключ", "k");
         assertEquals(ExitCode.USAGE, result.exitCode(), result.toString());

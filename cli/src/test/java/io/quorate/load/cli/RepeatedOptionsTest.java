@@ -173,6 +173,7 @@ class RepeatedOptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"run", "search", "sweep", "load"})
     @Tag("slow")
+    @Tag("full")
     void shouldBeReadBackWhenAnOptionIsGiven(final String command) throws IOException {
         final Set<String> own = options(command);
         if (!command.equals("run")) {
@@ -189,6 +190,7 @@ class RepeatedOptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"run", "search", "sweep", "load"})
     @Tag("slow")
+    @Tag("full")
     void shouldBeReadBackWhenManyOptionsAreGiven(final String command) throws IOException {
         final long seed = System.nanoTime();
         final Random random = new Random(seed);

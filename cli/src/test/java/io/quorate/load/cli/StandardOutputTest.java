@@ -42,6 +42,7 @@ class StandardOutputTest {
     /** It would go on for ever, and nobody could know where. */
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldEndTheNodeWhenItsFirstLineIsLost() {
         final StandardOutput full = new StandardOutput(failing("No space left on device"));
         assertEquals(ExitCode.FAILED, Quorate.run(full, new PrintWriter(err, true), "node", "--listen=127.0.0.1:0"));

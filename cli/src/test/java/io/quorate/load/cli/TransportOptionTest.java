@@ -81,6 +81,7 @@ class TransportOptionTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldShareKeysWithGrpcWhenOperationsUseTheDirectTransport() throws IOException {
         try (TestNodes nodes = TestNodes.start(3)) {
             final String grpc = " --target=" + nodes.target() + PATIENT;
@@ -104,6 +105,7 @@ class TransportOptionTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldRecordTheTransportAndNotCompareWhenRunsDifferInIt() throws IOException {
         final Path grpc = temp.resolve("grpc");
         final Path direct = temp.resolve("direct");

@@ -26,6 +26,7 @@ class LocalNodesTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldHaveTheSameAddressesWhenNodesHaveKeptTheirData() throws Exception {
         assertEquals(addressesOf(1), addressesOf(1));
 

@@ -242,6 +242,7 @@ class NodeHealthTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldNoteADisconnectAndRedialWithGrowingDelaysForEver() {
         second.dial = FakePeer.Dial.REFUSE;
         second.breakDown("reset by peer");

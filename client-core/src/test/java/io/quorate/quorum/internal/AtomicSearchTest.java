@@ -197,6 +197,7 @@ final class AtomicSearchTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldEndOnlyItsOwnValueWhenAHolderReleasesWithoutAPrepare() {
         assertNull(searchRelease());
         assertTrue(records.stream().skip(1).anyMatch(AtomicSearchTest::isShortRelease));

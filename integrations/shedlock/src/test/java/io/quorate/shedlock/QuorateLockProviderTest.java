@@ -150,6 +150,7 @@ class QuorateLockProviderTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldNotWaitForTheExpiryWhenALockOrAnUnlockHasFailed() {
         // Every majority now has the node that takes the write in doubt.
         cluster.node(2).crash();

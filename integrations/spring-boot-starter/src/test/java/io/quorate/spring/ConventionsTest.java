@@ -121,6 +121,7 @@ class ConventionsTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldShowTheNewCertificateWhenTheBundleIsReloaded(@TempDir final Path folder) throws Exception {
         final TestAuthority authority = TestAuthority.in(folder);
         final SslBundle first = bundle(authority, "127.0.0.1");

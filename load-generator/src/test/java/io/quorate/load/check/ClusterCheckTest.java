@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 /** The check beside real clients and nodes, under a load of several pacers. */
 @Timeout(120)
 @Tag("slow")
+@Tag("full")
 class ClusterCheckTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);

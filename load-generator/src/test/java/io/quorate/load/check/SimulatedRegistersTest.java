@@ -49,6 +49,7 @@ class SimulatedRegistersTest {
         "REGULAR, REGULAR, 8, 4194304, 5",
         "REGULAR, REGULAR, 100, 1024, 6",
     })
+    @Tag("full")
     void shouldFindNothingWhenTheRegistersAreCorrect(
             final SimulatedRegisters.Kind kind,
             final CheckMode mode,

@@ -52,6 +52,7 @@ class ComparisonTest {
     }
 
     @Test
+    @Tag("full")
     void shouldHoldTheTrueChangeAsOftenAsItSays() {
         final SimulatedRun server = new SimulatedRun(SECONDS, 300, 0.1, 0.5);
         final int pairs = 60;

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("full")
 class ReplayAllocationTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);

@@ -217,6 +217,7 @@ class HtmlReportTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldStaySmallWhenTheRunIsLongAndHasManyNodes() throws IOException {
         final RunFolders run = new RunFolders(temp);
         for (int second = 0; second < 700; second++) {

@@ -89,6 +89,7 @@ class ReportBrowserIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("full")
     void shouldShowLinesInTheColoursOfTheScheme(final boolean isDark) throws Exception {
         RunFolders.fullRun(temp.resolve("run"));
         HtmlReport.write(temp.resolve("run"));
@@ -201,6 +202,7 @@ class ReportBrowserIT {
 
     /** Proves that the browser reports violations; otherwise the other tests would pass for nothing. */
     @Test
+    @Tag("full")
     void shouldNoticeAScriptThatWasChangedAndAPictureFromElsewhere() throws Exception {
         RunFolders.fullRun(temp.resolve("run"));
         HtmlReport.write(temp.resolve("run"));
@@ -241,6 +243,7 @@ class ReportBrowserIT {
     }
 
     @Test
+    @Tag("full")
     void shouldDrawLatencyAgainstRateWhenSweepsAreShownAloneOrTogether() throws Exception {
         final Path fast = sweep("fast", 1);
         final Chromium.Opened alone = opened(fast);

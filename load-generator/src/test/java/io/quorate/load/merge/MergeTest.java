@@ -400,6 +400,7 @@ class MergeTest {
 
     @ParameterizedTest
     @CsvSource({"0,0", "215,340", "800,10", "999,501"})
+    @Tag("full")
     void shouldLoseNothingWhenShardsBeginWithinASecond(final int oneMs, final int otherMs) throws IOException {
         final List<RecordedRun> shards = new ArrayList<>();
         for (int number = 1; number <= 2; number++) {

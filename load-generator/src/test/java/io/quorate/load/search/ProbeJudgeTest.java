@@ -155,6 +155,7 @@ class ProbeJudgeTest {
                 "0.05, 25, 60",
     })
     @Tag("slow")
+    @Tag("full")
     void shouldHardlyEverStopWithAnotherVerdictThanTheWholeLoadHas(
             final double share, final int together, final int seconds) {
         final SplittableRandom random = new SplittableRandom(17);

@@ -85,6 +85,7 @@ class NodeServerTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldNotVoteWhenItHasLostItsDataAndItsPeersAreDown() throws Exception {
         final List<String> members = freeAddresses(3);
         final List<NodeServer> cluster = new ArrayList<>();

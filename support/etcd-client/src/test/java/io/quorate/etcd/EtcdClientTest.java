@@ -94,6 +94,7 @@ class EtcdClientTest {
     }
 
     @Test
+    @Tag("full")
     void shouldConnectByTlsOnlyToAServerThatItTrusts() throws Exception {
         final TestAuthority authority = TestAuthority.in(folder);
         final TestCertificate certificate = authority.issue(Duration.ofDays(2), "127.0.0.1");

@@ -70,6 +70,7 @@ class EtcdLoginTest {
     }
 
     @Test
+    @Tag("full")
     void shouldLogInAgainWhenEtcdWasReplacedByOneWithAShorterLog() throws Exception {
         try (ServerGroup servers = EtcdServers.start(1, folder, "http", CHEAP)) {
             final String address = servers.addresses().get(0);

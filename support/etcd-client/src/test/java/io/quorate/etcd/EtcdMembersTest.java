@@ -36,6 +36,7 @@ class EtcdMembersTest {
 
     /** One of two members alone is as cut off as one of three. An etcd of its own stands for the majority. */
     @Test
+    @Tag("full")
     void shouldUseAnotherMemberWhenOneIsCutOffOrFrozen() throws Exception {
         try (ServerGroup pair = EtcdServers.start(2, Files.createDirectory(folder.resolve("pair")), "http");
                 ServerGroup majority = EtcdServers.start(1, folder, "http")) {

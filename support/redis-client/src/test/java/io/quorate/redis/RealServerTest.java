@@ -175,6 +175,7 @@ class RealServerTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldUseTheLastGoodTlsFilesWhenItDialsAgain(@TempDir final Path folder) throws Exception {
         final TestAuthority authority = TestAuthority.in(folder.resolve("right"));
         final TestCertificate both = authority.issue(Duration.ofDays(1), "127.0.0.1");

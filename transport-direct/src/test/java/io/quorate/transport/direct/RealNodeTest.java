@@ -94,6 +94,7 @@ class RealNodeTest {
     @ParameterizedTest
     @ValueSource(ints = {32 << 10, 64 << 10, (128 << 10) - 100})
     @Tag("slow")
+    @Tag("full")
     void shouldKeepTheConnectionWhenAClientSendsOnlyLargeValues(final int valueBytes) throws IOException {
         try (RealNode node = new RealNode(options -> options.maxConcurrentCallsPerConnection(16));
                 Caller caller = new Caller(node.address()).dial()) {

@@ -62,6 +62,7 @@ class SilentNodesTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"1", "stream"})
+    @Tag("full")
     void shouldKeepTheConnectionWhenTheNodeIsOnlyPaused(final String kind) throws IOException {
         try (RealNode node = new RealNode();
                 Firewall firewall = new Firewall(node.server.port());
@@ -103,6 +104,7 @@ class SilentNodesTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"1", "4", "stream"})
+    @Tag("full")
     void shouldBoundTheBytesForAHungNodeWhenAllLoopsSendToIt(final String kind) throws IOException {
         final Transport transport = transport(kind);
         final TestRequest put = Caller.store("key", new byte[1 << 20], 1);

@@ -73,6 +73,7 @@ class BlackHoleTest {
     }
 
     @Test
+    @Tag("full")
     void shouldNoticeADeadConnectionEvenWithoutCalls() throws IOException {
         try (TestNode node = new TestNode();
                 BlackHole hole = new BlackHole(node.server().port());

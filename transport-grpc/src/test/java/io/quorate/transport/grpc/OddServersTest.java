@@ -286,6 +286,7 @@ class OddServersTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldWaitOnWhileTheNodeIsHeard() {
         server.onGet((request, observer) -> {
             if (!request.getKey().startsWith("never")) {

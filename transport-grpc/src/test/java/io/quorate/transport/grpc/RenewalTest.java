@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Connections that are replaced while they are used. */
 @Tag("slow")
+@Tag("full")
 class RenewalTest {
     private static final int REPLACEMENTS = 20;
     private static final int BURST = 16;

@@ -137,6 +137,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("full")
     void shouldPutAndGetWhenCertificatesAreInPkcs12Files() throws Exception {
         final Path password = Files.writeString(folder.resolve("password"), "secret\n");
         final Path node = ofNodes.issue(YEAR, "127.0.0.1").pkcs12("secret");
@@ -360,6 +361,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("full")
     void shouldKeepTheOldCertificateWhenThePasswordOfANewPkcs12FileIsWrong() throws Exception {
         final Path changing = folder.resolve("changing.p12");
         final Path password = Files.writeString(folder.resolve("changing-password"), "first");

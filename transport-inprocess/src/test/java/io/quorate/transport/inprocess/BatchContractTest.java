@@ -138,6 +138,7 @@ final class BatchContractTest {
     /** All methods run at once, since each waits for a timeout. */
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldServeTheKeysThatSingleCallsServeWhenTwoOfFiveNodesHang() {
         final Map<Keys, QuorateClient> runs = new LinkedHashMap<>();
         BatchMethod.all()

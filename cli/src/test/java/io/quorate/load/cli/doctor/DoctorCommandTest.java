@@ -63,6 +63,7 @@ class DoctorCommandTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldStillDiagnoseTheMachineWhenNoServerCanBeReached() throws IOException {
         final String nobody = Ports.address();
         final Cli.Result result = Cli.run("doctor", "--hiccup=100ms", "--target=" + nobody);

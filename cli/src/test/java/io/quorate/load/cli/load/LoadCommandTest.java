@@ -188,6 +188,7 @@ class LoadCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldAccuseNobodyWhenTheQuorumsPromiseNothing() {
         load("--read-quorum=1", "--write-quorum=1");
         client.delete(key(7));
@@ -245,6 +246,7 @@ class LoadCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldMissLoadedKeysInARunOnlyWhenItIsToldThatTheyAreThere() {
         load();
         for (int key = 0; key < KEYS; key++) {

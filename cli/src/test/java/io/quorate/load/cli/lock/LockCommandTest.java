@@ -151,6 +151,7 @@ class LockCommandTest {
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
+    @Tag("full")
     void shouldKillTheCommandAndItsDescendantsWhenTheLeaseIsLost(final Parent parent) throws Exception {
         assumeTrue(OS.LINUX.isCurrentOs(), "only Linux shows the marks of orphans");
         final String script = "(sh -c 'trap \"\" TERM; echo child $$; exec sleep 150' &); sleep 150";
@@ -203,6 +204,7 @@ class LockCommandTest {
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
+    @Tag("full")
     void shouldKillTheCommandWhenInterruptedTwice(final Parent parent) throws Exception {
         final String script = "trap 'echo deaf' TERM; echo started; " + AWAIT_GO;
         try (Program holder = start(parent, lock("--ttl=60s", "deaf", "sh", "-c", script))) {
@@ -312,6 +314,7 @@ class LockCommandTest {
     @ParameterizedTest
     @CsvSource({"LAUNCHER, false", "LAUNCHER, true", "JVM, false"})
     @Tag("slow")
+    @Tag("full")
     void shouldStopTheCommandWhenLockIsKilled(final Parent parent, final boolean onlyItsJvm) throws Exception {
         final String script = "trap 'echo child $$; exec sleep 150' USR1; echo started; " + AWAIT_GO;
         try (Program holder = start(parent, lock("--ttl=60s", "killed" + parent + onlyItsJvm, "sh", "-c", script))) {

@@ -96,6 +96,7 @@ class DataFolderTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldLeaveTheKeysOnDiskWhenARunHasData() throws Exception {
         final Path data = temp.resolve("data");
 

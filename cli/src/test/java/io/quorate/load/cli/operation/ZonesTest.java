@@ -72,6 +72,7 @@ final class ZonesTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldServeEveryKeyWithoutAZoneWhenRedisReplicasFollowTheAdvice() {
         IntStream.range(0, 4).forEach(number -> servers.add(TestRedis.start()));
         final String url = "quorate+redis://"

@@ -131,6 +131,7 @@ class RedisCommandsTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldKeepSweepingUntilASignalWhenServersComeAndGo() throws Exception {
         final String target = "--target=" + start("--appendonly", "yes", "--appendfsync", "always");
         succeed(Cli.run("redis", "init", target), "a member");

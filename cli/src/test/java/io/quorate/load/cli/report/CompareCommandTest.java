@@ -116,6 +116,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldCompareSeveralRunsASide() throws IOException {
         final Cli.Result result = Cli.run(
                 "compare",
@@ -200,6 +201,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldRefuseRunsThatSayNothing() throws IOException {
         final String base = gets("base", 1, 1);
         assertRefused("is incomplete: it was killed", base, new RecordedFolders().killed());
@@ -264,6 +266,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldAskForMoreRunsWhenSingleRunsDifferAsEqualOnesCan() throws IOException {
         final String base = gets("base", 1, 1);
         final String other = gets("other", 2, 1.1);
@@ -312,6 +315,7 @@ class CompareCommandTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1000, 1", "1000, 1, 0", "1, 3, 6", "3, 1, 6"})
+    @Tag("full")
     void shouldJudgeAChangeWhenStallsCannotExplainIt(final double before, final double after, final int exitCode)
             throws IOException {
         final List<String> runs = List.of(gets("base", 1, before), gets("candidate", 2, after));
@@ -341,6 +345,7 @@ class CompareCommandTest {
         load     | {aborted: true}                 | ended early                  | 6
         check    | {violations: 3}                 | 3 violations                 | 4
         """)
+    @Tag("full")
     void shouldNotPassEqualTimesWhenTheCandidateHadTrouble(
             final String member, final String trouble, final String words, final int exitCode) throws IOException {
         final String base = gets("base", 1, 1);

@@ -121,6 +121,7 @@ final class MemberIdentityTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"localhost 127.0.0.1, true", "localhost, false", "127.0.0.1, false"})
+    @Tag("full")
     void shouldReadThroughAForwardedPortOnlyWhenTheCertificateNamesBothHosts(final String hosts, final boolean works)
             throws Exception {
         final TestAuthority authority = TestAuthority.in(temp);
@@ -141,6 +142,7 @@ final class MemberIdentityTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldResetTheClockOnlyWhenAnEarlierResetIsUnfinished() throws Exception {
         try (NodeServer node = ready(lone())) {
             final RecordImport facts = new RecordImport(node.node());

@@ -123,6 +123,7 @@ class PurgedKeysRestoreTest {
     }
 
     @Test
+    @Tag("full")
     void shouldAskNothingWhenKeysArePurgedBetweenTheBackupsOfOneNight() throws Exception {
         final String first = backUp(0);
         kill("early", 2);
@@ -154,6 +155,7 @@ class PurgedKeysRestoreTest {
     }
 
     @Test
+    @Tag("full")
     void shouldNotDenyAChangeWhenARestoreBringsBackAnOlderState() throws Exception {
         keys.delete("early");
         final String first = backUp(0);

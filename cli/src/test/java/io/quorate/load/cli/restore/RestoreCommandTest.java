@@ -531,6 +531,7 @@ class RestoreCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldRestoreOnlyWithTheRoleAdminWhenTheNewClusterHasTlsAndAnotherHash() throws Exception {
         final Path certs = temp.resolve("certs");
         assertEquals(0, Cli.run("certs", "--out=" + certs, "127.0.0.1").exitCode());

@@ -130,6 +130,7 @@ class NoHarmTest {
 
     @ParameterizedTest
     @CsvSource({"get", "set", "del"})
+    @Tag("full")
     void shouldReplayUnderAPrefixWhenNobodyAsksForTheRealNames(final String operation) throws IOException {
         put("token", "x7Kq_9Zp");
         final String line = replay("0,set,new,8/0," + operation + ",token,8");
@@ -178,6 +179,7 @@ class NoHarmTest {
         "sweep --rates=50 --duration=1s --warmup=0s --workload=ycsb-d",
         "trace"
     })
+    @Tag("full")
     void shouldRemoveItsKeysAndNoOthersWhenARunIsCleaned(final String load) throws IOException {
         final String line = load.equals("trace") ? replay("0,get,a,40/0,set,b,8") : load;
         ran(line);
@@ -209,6 +211,7 @@ class NoHarmTest {
             run --closed=8 --shard=2/2 --ops=1001 --warmup=0s                            | 500
             sweep --rates=100,200 --duration=1s --settle=1s --warmup=0s --arrival=constant | 495
             """)
+    @Tag("full")
     void shouldWriteANewKeyWhenAnyLoadInserts(final String line, final int inserts) {
         ran(line + " --keys=10 --mix=insert=1");
         final long added = keys().stream()

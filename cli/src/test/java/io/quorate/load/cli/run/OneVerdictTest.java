@@ -148,6 +148,7 @@ class OneVerdictTest {
                 "load; clean load; run a; run a 2; verify a; clean a; clean a; run b; verify b",
                 "load; run far/a; run away/b; load; load"
             })
+    @Tag("full")
     void shouldNotBlameAHealthyServerWhenAScriptRepeatsCommands(final String script) {
         for (final List<String> shards : List.of(List.of(""), List.of(" --shard=1/2", " --shard=2/2"))) {
             final String servers = String.join(" ", plugin, KEYS, target("silent"));

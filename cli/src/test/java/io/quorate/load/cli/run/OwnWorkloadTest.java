@@ -75,6 +75,7 @@ class OwnWorkloadTest {
             cachelib | op_time,key,key_size,op,op_count,size,cache_hits,ttl/0,a,1,GET,2,40,1,0/0,b,1,SET,1,40,0,0/0,c,1,INCR,1,1,0,0/0,a,1,DELETE,1,0,0,0
             monitor  | OK/1.1 [0 a:1] "GET" "a"/1.2 [0 a:1] "SET" "b" "v"/1.3 [0 a:1] "GET" "b"/1.4 [0 a:1] "INCR" "c"/1.5 [0 a:1] "DEL" "a"
             """)
+    @Tag("full")
     void shouldSendOrCountEveryOperationWhenATraceIsReplayed(final String format, final String lines)
             throws IOException {
         final Cli.Result result = run("run", IN_PROCESS, "--speed=5", trace(lines.replace('/', '\n') + "\n"));
@@ -106,6 +107,7 @@ class OwnWorkloadTest {
 
     @ParameterizedTest
     @CsvSource({"--speed=2", "--rate=1k"})
+    @Tag("full")
     void shouldReplayTheSameWhenARunIsRepeated(final String pace) throws IOException {
         final Map<String, Object> first = ran("first", IN_PROCESS, mixedTrace(), pace);
         final Map<String, Object> second = ran("second", "--config=" + temp.resolve("first/run.json"));

@@ -97,6 +97,7 @@ class PlantedLossTest {
         "'',        --check=integrity,       that needs --check regular or atomic",
         "'',        --value-size=8,          values are shorter than 28 bytes"
     })
+    @Tag("full")
     void shouldFindItOrSayWhyNotWhenEvictionOrAnOptionLimitsTheCheck(
             final String flaws, final String options, final String result) throws IOException {
         expect(result, flaws, KEYS + options + COLD);

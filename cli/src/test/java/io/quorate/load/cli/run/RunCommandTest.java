@@ -126,6 +126,7 @@ class RunCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldMeasureTheSameOperationsAfterAnAutomaticWarmUp() throws IOException {
         final Path out = temp.resolve("auto");
         final String load = "run --target=inprocess --rate=300 --duration=1s --keys=100 --seed=7 --progress=off"
@@ -145,6 +146,7 @@ class RunCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldOfferTheSameLoadWhenTheSeedIsTheSame() throws IOException {
         final Map<String, Object> first = shortRun("a", "--seed=5");
         final Map<String, Object> second = shortRun("b", "--seed=5");
@@ -166,6 +168,7 @@ class RunCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldFailWhenOperationsFail() throws IOException {
         try (TestNodes nodes = TestNodes.start(3)) {
             final Thread killer = new Thread(() -> {
@@ -197,6 +200,7 @@ class RunCommandTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldBeginWhenItIsToldAndNotKeepTheInstant() throws IOException {
         final Instant at = Instant.now().plusSeconds(5).truncatedTo(ChronoUnit.SECONDS);
         final Map<String, Object> json = shortRun("told", "--seed=5", "--start-at=" + at);

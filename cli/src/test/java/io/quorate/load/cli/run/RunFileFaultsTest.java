@@ -53,6 +53,7 @@ class RunFileFaultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"summary.csv", "register.bin"})
     @Tag("slow")
+    @Tag("full")
     void shouldShowResultsWhenOneFileCannotBeWrittenAtTheEnd(final String name) throws IOException {
         Files.createDirectory(temp.resolve(name));
         final Cli.Result result = run();
@@ -67,6 +68,7 @@ class RunFileFaultsTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldTellTheDigestOfEveryFileButTheReport() throws IOException {
         final Cli.Result result = run();
 

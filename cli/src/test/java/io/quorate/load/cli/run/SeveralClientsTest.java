@@ -30,6 +30,7 @@ class SeveralClientsTest {
     private Path temp;
 
     @Test
+    @Tag("full")
     void shouldCountConflictsAndFindNothingWrongWhenClientsShareKeysOnRealNodes() throws IOException {
         final Cli.Result result = load(
                 "run",

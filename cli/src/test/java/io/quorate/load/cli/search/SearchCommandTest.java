@@ -28,6 +28,7 @@ class SearchCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldFailWhenTheSimulatedServerIsTooSlowForTheFirstRate() throws IOException {
         // 100/s is what it can do.
         final Path out = folder.resolve("run");
@@ -60,6 +61,7 @@ class SearchCommandTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldBeRepeatableFromItsResultsAndNotOverwriteThem() throws IOException {
         final Path out = folder.resolve("run");
         final Cli.Result first = Cli.run(

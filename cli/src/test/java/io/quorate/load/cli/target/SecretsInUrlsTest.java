@@ -94,6 +94,7 @@ class SecretsInUrlsTest {
     }
 
     @Test
+    @Tag("full")
     void shouldShowNoSecretWhenTheLibraryGetsAnyUrl() {
         final Plugins plugins = new Plugins(List.of(jar));
         for (int i = 0; i < 3_000; i++) {
@@ -110,6 +111,7 @@ class SecretsInUrlsTest {
     }
 
     @Test
+    @Tag("full")
     void shouldShowNoSecretWhenACommandGetsAnyUrl() throws IOException {
         for (int i = 0; i < 150; i++) {
             final String url = url();

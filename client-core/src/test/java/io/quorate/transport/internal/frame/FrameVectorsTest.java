@@ -83,6 +83,7 @@ class FrameVectorsTest {
     @ParameterizedTest
     @MethodSource("all")
     @Tag("slow")
+    @Tag("full")
     void shouldStayInsideWhenAnyBitIsDamaged(final FrameVector vector) {
         for (int bit = 0; bit < vector.bytes().length * Byte.SIZE; bit++) {
             outcomeOf(vector, damaged(vector, bit));

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.function.Executable;
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 @Tag("slow")
+@Tag("full")
 class RedisOperatorTest {
     private static final int SEQUENCES = Integer.getInteger("quorate.redis.sequences", 2);
     private static final long FIRST_SEED = Long.getLong("quorate.redis.seed", System.nanoTime());

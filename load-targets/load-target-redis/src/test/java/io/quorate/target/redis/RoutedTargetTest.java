@@ -269,6 +269,7 @@ class RoutedTargetTest {
     }
 
     @Test
+    @Tag("full")
     void shouldSayWhatToChangeWhenTheUrlDoesNotFitTheServers() throws Exception {
         try (TestRedis plain = TestRedis.start();
                 TestRedis empty =

@@ -117,6 +117,7 @@ class EtcdRingSourceTest extends RingSourceContract {
     }
 
     @Test
+    @Tag("full")
     void shouldConnectAgainWhenAllCertificatesWereReplaced(@TempDir final Path own) throws Exception {
         final Path ca = own.resolve("ca.crt");
         final Path certificate = own.resolve("own.crt");

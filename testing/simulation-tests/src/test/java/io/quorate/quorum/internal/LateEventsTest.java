@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * moment: it is decided exactly once and retires exactly once, when nothing is under way.
  */
 @Tag("slow")
+@Tag("full")
 class LateEventsTest {
 
     private static final int N = 3;

@@ -64,6 +64,7 @@ class OrderSearchTest {
     @ParameterizedTest
     @CsvSource({"2,2,ONE_VALUE", "2,2,QUORUM_VALUES", "2,2,QUORUM_ONE_VALUE", "1,3,QUORUM_ONE_VALUE", "3,1,ONE_VALUE"})
     @Tag("slow")
+    @Tag("full")
     void shouldBeLinearizableWhenGetsAskForLess(final int r, final int w, final ModelReads reads) {
         report(search(r, w, VALUES, reads, GetMachine.INSTANCE, Kind.PUT, Kind.GET));
     }

@@ -220,6 +220,7 @@ final class CrowdedLeaseTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldPollAsOneAndKeepTheirOrderWhenWaitersExceedTheQueue() {
         final LeaseHolder first = take(0);
         final List<Integer> order = new ArrayList<>();

@@ -569,6 +569,7 @@ final class PurgeScriptsTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldVisitOnlyTheDeadWhenAMillionKeysNeverExpire() {
         start(1);
         final Version version = ballot();

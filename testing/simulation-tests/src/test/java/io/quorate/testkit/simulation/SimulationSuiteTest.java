@@ -241,6 +241,7 @@ class SimulationSuiteTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldStopWhenTold() throws InterruptedException {
         final SimulationSuite[] suite = new SimulationSuite[1];
         suite[0] = new SimulationSuite(

@@ -66,6 +66,7 @@ class SimulationTest {
     /** Only the seeds count in which a change has ended. */
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldKeepPromisesWhenMembersChangeUnderAllFaults() {
         int seedsWithAChange = 0;
         for (long seed = 0; seedsWithAChange < 2; seed++) {

@@ -266,6 +266,7 @@ final class TurnsTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldUseMostTurnsWhenTheQueueIsTooLongForItsCalls() {
         final Crowd crowd = new Crowd(100, 5, 0);
 

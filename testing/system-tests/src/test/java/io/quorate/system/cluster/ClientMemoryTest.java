@@ -55,6 +55,7 @@ class ClientMemoryTest {
 
     @ParameterizedTest
     @EnumSource(Scheme.class)
+    @Tag("full")
     void shouldKeepNothingWhenItIsClosedAndItsCallersLiveOn(final Scheme scheme) throws Exception {
         final ExecutorService callers = Executors.newFixedThreadPool(THREADS);
         stops.add(callers::shutdownNow);

@@ -245,6 +245,7 @@ class ExportIT {
     }
 
     @Test
+    @Tag("full")
     void shouldListEachKeyOnceWhenNodesAreStaleStoppedAndChanged() throws Exception {
         final NodeServers ring = opened(NodeServers.withRing(temp, 3));
         final String url = "quorate://" + ring.address(0) + PATIENT;
@@ -317,6 +318,7 @@ class ExportIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("full")
     void shouldFailWhenAReplicaIsDownThatMayHaveTheOnlyCopy(final boolean isRedis) throws Exception {
         final String url;
         if (isRedis) {

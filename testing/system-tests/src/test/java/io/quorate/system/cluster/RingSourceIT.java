@@ -149,6 +149,7 @@ class RingSourceIT {
     }
 
     @Test
+    @Tag("full")
     void shouldChangeNothingWhenTheSourceHasGoneBackOrAMemberIsMisspelt() throws Exception {
         final Path file = temp.resolve("ring.json");
         final String ring = "file:" + file;

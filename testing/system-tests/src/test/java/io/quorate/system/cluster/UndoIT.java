@@ -103,6 +103,7 @@ final class UndoIT {
     }
 
     @Test
+    @Tag("full")
     void shouldFreeAFullClusterWhenPrefixesAreDeleted() throws Exception {
         try (Program up =
                 Program.start(temp, "up", "--max-memory=4MiB", "--port=" + Ports.takeRange(NodeProcesses.COUNT))) {

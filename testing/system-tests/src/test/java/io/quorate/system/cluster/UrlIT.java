@@ -96,6 +96,7 @@ class UrlIT {
     }
 
     @Test
+    @Tag("full")
     void shouldWaitForTheFirstNodeWhenRingWaitsAndHasAUrl() throws Exception {
         final String address;
         final CompletableFuture<Cli.Result> ring;

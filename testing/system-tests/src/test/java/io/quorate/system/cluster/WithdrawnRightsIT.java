@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** How long somebody can still write after a node's operator has withdrawn their rights. */
 @Tag("timed")
 @Timeout(120)
+@Tag("full")
 class WithdrawnRightsIT {
     private static final int TIMES = 5;
     private static final String TOKEN = "the-token-of-the-orders-0123456789";

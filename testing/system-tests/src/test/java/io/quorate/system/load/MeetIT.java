@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command lines of the Kubernetes job as processes of this machine, with less load and other addresses. */
 @Tag("slow")
+@Tag("full")
 class MeetIT {
     private static final int SHARDS = 4;
 
@@ -55,7 +56,6 @@ class MeetIT {
     }
 
     @Test
-    @Tag("full")
     void shouldBeSuspectWhenAShardIsKilled() throws Exception {
         try (NodeServers nodes = NodeServers.inMemory()) {
             final List<Program> shards = start(nodes);

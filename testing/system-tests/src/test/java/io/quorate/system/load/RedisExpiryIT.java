@@ -47,6 +47,7 @@ class RedisExpiryIT {
     }
 
     @Test
+    @Tag("full")
     void shouldFindNoLossWhenValuesExpire() throws Exception {
         try (ServerProcess server = RedisServers.start(temp)) {
             final Map<String, Object> json = load(server, "PING", "--ttl=100ms", "--mix=get=30,mget:5=30,put=40");

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The experiment of the guide to load tests: what a failover loses, in a Redis Cluster and with Quorate over Redis servers. */
 @Tag("slow")
 @Timeout(300)
+@Tag("full")
 class RedisFailoverIT {
     private static final int KEYS = 100;
 
@@ -70,7 +71,6 @@ class RedisFailoverIT {
     }
 
     @Test
-    @Tag("full")
     void shouldFindNoViolationWhenSlotsMoveUnderLoad() throws Exception {
         try (RedisCluster cluster = RedisCluster.start(temp, 3, 3)) {
             final String reshard =
@@ -95,7 +95,6 @@ class RedisFailoverIT {
     }
 
     @Test
-    @Tag("full")
     void shouldReportExactlyTheLostWritesWhenAPrimaryDiesAheadOfItsReplica() throws Exception {
         try (RedisCluster cluster = RedisCluster.start(
                 temp, 3, 3, "--cluster-node-timeout", "2000", "--cluster-replica-validity-factor", "0")) {
@@ -129,7 +128,6 @@ class RedisFailoverIT {
     }
 
     @Test
-    @Tag("full")
     void shouldFindTwoHoldersWhenAPrimaryDiesAheadOfItsReplica() throws Exception {
         try (RedisCluster cluster = RedisCluster.start(
                 temp, 3, 3, "--cluster-node-timeout", "1000", "--cluster-replica-validity-factor", "0")) {

@@ -100,6 +100,7 @@ class RunIT {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldNotLeaveNodesBehindWhenItIsKilled() throws Exception {
         try (Program run = start("--rate=100", "--duration=10m", "--warmup=0s", "--progress=plain")) {
             final List<Long> nodes = nodes(run);
@@ -155,6 +156,7 @@ class RunIT {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldEndTheWaitForItsInstantWhenItIsInterrupted() throws Exception {
         Program.assumeInterruptsAreHeard();
         final Instant at = Instant.now().plusSeconds(3_600);

@@ -82,6 +82,7 @@ class TargetCheckIT {
     }
 
     @Test
+    @Tag("full")
     void shouldFindNothingWrongWhenClientsShareKeysOnRedis() throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess redis = RedisServers.start(temp)) {

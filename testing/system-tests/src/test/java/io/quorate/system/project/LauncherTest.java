@@ -127,6 +127,7 @@ class LauncherTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldBuildALoadTargetOnlyWhenAUrlNamesIt() throws Exception {
         for (final String name : new String[] {"one", "two"}) {
             final Path module =

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An application with an older Aeron brings Agrona 1.x, which then replaces ours. */
 @Tag("slow")
+@Tag("full")
 class OlderAgronaTest {
     /** Uses the maps and timers: many leases are held, waited for, released, and lost when the client closes. */
     static final class Application {

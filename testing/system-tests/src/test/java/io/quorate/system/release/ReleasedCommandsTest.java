@@ -49,6 +49,9 @@ class ReleasedCommandsTest {
     /** A run has this member only if its operations started late, which depends on the machine. */
     private static final String ONLY_IF_LATE = "timesHoldUpTo";
 
+    /** A release made its run in a new JVM. That of this test may be warm. */
+    private static final String ONLY_IF_COLD = "in the run: still warming up: ";
+
     private record Call(String line, int exitCode, String kept, Cli.Result result) {}
 
     private static final List<Call> CALLS = new ArrayList<>();
@@ -144,7 +147,7 @@ class ReleasedCommandsTest {
             } else if (call.kept().equals("lines")) {
                 final List<String> now = shapes(call.result().out());
                 shapes(then).stream()
-                        .filter(line -> !now.contains(line))
+                        .filter(line -> !now.contains(line) && !line.startsWith(ONLY_IF_COLD))
                         .forEach(line -> lost.add(call.line() + ": " + line + " is not in " + now));
             }
         }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Gives the fuzz targets something to begin with; profile {@code fuzz} goes on from there. */
 @Tag("slow")
+@Tag("full")
 class AccessFuzzTest {
     private static final int INPUTS = 3_000;
     private static final int SEEDS = 50;

@@ -267,6 +267,7 @@ class NodeStreamTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldNotReadOnWhileTheClientTakesNoAnswers() {
         try (TestNode node = new TestNode();
                 RawClient client = new RawClient(node.address(), false)) {

@@ -50,6 +50,7 @@ class FloodGateTest {
         "oversized frames, ffffff000000000001"
     })
     @Tag("slow")
+    @Tag("full")
     void shouldBlockOnlyNewConnectionsWhenAnAddressFloods(final String name, final String frame) throws IOException {
         try (TestNode node = new TestNode();
                 GrpcTransport transport = GrpcTransport.create()) {
@@ -86,6 +87,7 @@ class FloodGateTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldBlockAnAddressWhenItFloodsInsideTls(@TempDir final Path folder) throws Exception {
         final TestCertificate own = TestAuthority.in(folder).issue(Duration.ofDays(365), "127.0.0.1");
         final SSLContext tls = SSLContext.getInstance("TLS");
