@@ -158,6 +158,8 @@ final class AsyncLeaseTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("full")
     void shouldServeAllWithoutAThreadEachWhenAThousandFuturesWait() throws Exception {
         final Lease first = take(other.atomic());
         final int threads = Thread.activeCount();

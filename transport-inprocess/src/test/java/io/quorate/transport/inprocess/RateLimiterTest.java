@@ -29,6 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rate limiter's API, on an embedded cluster. */
@@ -182,6 +183,8 @@ final class RateLimiterTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("full")
     void shouldKeepABusyKeyAndBoundedMemoryWhenAMillionOthersPass() {
         final FakeEnv env = new FakeEnv();
         final Allowances table = new Allowances(env);

@@ -55,6 +55,8 @@ final class ZonesTest {
                 "remove a:1 | when one member fails: it leaves 2 members, and a quorum needs 2",
                 "reweight --stopped a:1 2 | --stopped has no effect"
             })
+    @Tag("slow")
+    @Tag("full")
     void shouldWarnOnlyWhenAChangeGivesUpSafetyOrIgnoresAnOption(final String change, final String warning) {
         assertEquals(
                 "",
