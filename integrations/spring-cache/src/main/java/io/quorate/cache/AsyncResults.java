@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.springframework.core.PriorityOrdered;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Lets the asynchronous results of cached methods end on a thread that may block.
+ * Lets the asynchronous results of cached methods end on a thread that may block, each within its {@link AsyncCall}.
  *
  * <p>Spring puts and evicts wherever such a result ends, which may be an event loop or a thread of the client. A write in the background
  * would break the guarantee of evicts. So the result moves, and its caller still gets it only after the write.
@@ -25,6 +26,8 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
 
     /** Empty if the application has chosen another manager. */
     private final SingletonSupplier<Optional<CacheThreads>> executor;
+
+    private final WriteOrder order = new WriteOrder();
 
     AsyncResults(final ObjectProvider<QuorateCacheManager> managers) {
         this.executor = SingletonSupplier.of(() -> managers.stream().findFirst().map(QuorateCacheManager::executor));
@@ -41,15 +44,36 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
         // An advisor of its own could not be sure to come right after the cache's.
         if (bean instanceof BeanFactoryCacheOperationSourceAdvisor advisor
                 && advisor.getAdvice() instanceof MethodInterceptor caching) {
-            final MethodInterceptor moving = call -> caching.invoke(
-                    isAsync(call.getMethod().getReturnType())
-                            ? executor.obtain()
-                                    .<MethodInvocation>map(threads -> new MovingCall(call, threads))
-                                    .orElse(call)
-                            : call);
-            advisor.setAdvice(moving);
+            advisor.setAdvice((MethodInterceptor) method -> invoke(caching, method));
         }
         return bean;
+    }
+
+    private @Nullable Object invoke(final MethodInterceptor caching, final MethodInvocation method) throws Throwable {
+        final Optional<CacheThreads> threads =
+                isAsync(method.getMethod().getReturnType()) ? executor.obtain() : Optional.empty();
+        if (threads.isEmpty()) {
+            // It may be called by a key expression of another method.
+            return AsyncCall.current() == null
+                    ? caching.invoke(method)
+                    : AsyncCall.callIn(null, () -> caching.invoke(method));
+        }
+        final AsyncCall call = new AsyncCall(threads.get(), order);
+        final Object result = AsyncCall.callIn(call, () -> caching.invoke(new Invocation(method, call)));
+        if (result instanceof CompletableFuture<?> stage) {
+            // A minimal stage refuses isDone.
+            return stage.toCompletableFuture().isDone() ? stage : forCaller(stage);
+        }
+        return CacheThreads.HAS_REACTOR ? ReactorResults.forCaller(result, call) : result;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the stage only passes an end on
+    private static <T> CompletableFuture<T> forCaller(final CompletableFuture<T> ofSpring) {
+        // To cancel a stage of Spring's would skip its write.
+        final CompletableFuture<T> result =
+                ofSpring instanceof Relay<T> ? new Relay<>(ofSpring) : new CompletableFuture<>();
+        ofSpring.whenComplete((value, error) -> AsyncCall.runIn(null, () -> end(result, value, error)));
+        return result;
     }
 
     private static boolean isAsync(final Class<?> type) {
@@ -59,56 +83,69 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
     }
 
     /** Gives a plain future, since one of the client's ties its continuations to the client's threads. */
-    @SuppressWarnings("FutureReturnValueIgnored") // both stages only pass an end on
+    @SuppressWarnings("FutureReturnValueIgnored") // the stage only passes an end on
     static <T> CompletableFuture<T> moved(final CompletableFuture<T> source, final Executor executor) {
-        final CompletableFuture<T> moved = new CompletableFuture<>();
-        source.whenCompleteAsync(
-                (value, error) -> {
-                    if (error == null) {
-                        moved.complete(value);
-                    } else {
-                        moved.completeExceptionally(error);
-                    }
-                },
-                executor);
-        moved.whenComplete((value, error) -> {
-            if (moved.isCancelled()) {
-                source.cancel(true);
-            }
-        });
+        final CompletableFuture<T> moved = new Relay<>(source);
+        source.whenCompleteAsync((value, error) -> end(moved, value, error), executor);
         return moved;
     }
 
-    private record MovingCall(MethodInvocation call, CacheThreads executor) implements MethodInvocation {
+    private static <T> void end(final CompletableFuture<T> future, final T value, final @Nullable Throwable error) {
+        if (error == null) {
+            future.complete(value);
+        } else {
+            future.completeExceptionally(error);
+        }
+    }
+
+    /** Cancels its source with itself. Its stages do not. */
+    private static final class Relay<T> extends CompletableFuture<T> {
+        private final CompletableFuture<T> source;
+
+        Relay(final CompletableFuture<T> source) {
+            this.source = source;
+        }
+
+        @Override
+        public boolean cancel(final boolean mayInterrupt) {
+            final boolean isCancelled = super.cancel(mayInterrupt);
+            if (isCancelled) {
+                source.cancel(mayInterrupt);
+            }
+            return isCancelled;
+        }
+    }
+
+    private record Invocation(MethodInvocation method, AsyncCall call) implements MethodInvocation {
+
         @Override
         public @Nullable Object proceed() throws Throwable {
-            final Object result = call.proceed();
+            final Object result = AsyncCall.callIn(null, method::proceed);
             if (result instanceof CompletableFuture<?> stage) {
-                // A minimal stage refuses isDone.
                 final CompletableFuture<?> future = stage.toCompletableFuture();
-                return future.isDone() ? stage : moved(future, executor::runWhereItMayBlock);
+                return future.isDone() ? stage : moved(future, call.new Results(UnaryOperator.identity()));
             }
-            return CacheThreads.HAS_REACTOR ? ReactorResults.moved(result, executor) : result;
+            return CacheThreads.HAS_REACTOR ? ReactorResults.forSpring(result, call) : result;
         }
 
         @Override
         public Method getMethod() {
-            return call.getMethod();
+            return method.getMethod();
         }
 
         @Override
         public Object[] getArguments() {
-            return call.getArguments();
+            return method.getArguments();
         }
 
         @Override
         public @Nullable Object getThis() {
-            return call.getThis();
+            return method.getThis();
         }
 
         @Override
         public AccessibleObject getStaticPart() {
-            return call.getStaticPart();
+            return method.getStaticPart();
         }
     }
 }

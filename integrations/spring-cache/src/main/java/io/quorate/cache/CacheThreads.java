@@ -44,15 +44,6 @@ final class CacheThreads implements Executor {
         pool.execute(task);
     }
 
-    /** Only a task on an event loop moves, since it loses its thread-locals. */
-    void runWhereItMayBlock(final Runnable task) {
-        if (isOnEventLoop()) {
-            execute(task);
-        } else {
-            task.run();
-        }
-    }
-
     /** Netty's threads go by their class name, since libraries bring copies of it. */
     boolean isOnEventLoop() {
         return isClientsThread.getAsBoolean()

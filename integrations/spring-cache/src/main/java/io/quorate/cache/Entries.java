@@ -47,7 +47,12 @@ final class Entries {
     record Found(
             @Nullable Version generation,
             byte @Nullable [] value,
-            @Nullable Version version) {}
+            @Nullable Version version) {
+
+        Found missIf(final boolean isMiss) {
+            return isMiss ? new Found(generation, null, version) : this;
+        }
+    }
 
     /** What a put stores. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -62,12 +67,14 @@ final class Entries {
 
     private final AtomicKeys keys;
     private final CacheWrites writes;
+    private final PendingRemovals removals;
     private final KeyConverters converters;
     private final String identity;
 
     /** Only for operators: the hash has all that tells keys apart. */
     private final String visiblePrefix;
 
+    private final String generationName;
     private final byte[] generationKey;
 
     private volatile @Nullable LocalEntries local;
@@ -75,20 +82,31 @@ final class Entries {
     Entries(
             final QuorateClient client,
             final CacheWrites writes,
+            final PendingRemovals removals,
             final String prefix,
             final String cache,
             final QuorateCacheConfiguration configuration) {
         this.keys = client.atomic();
         this.writes = writes;
+        this.removals = removals;
         this.converters = configuration.converters();
         this.identity = CacheKey.join(Stream.of(prefix, cache));
         final String visible = (prefix + cache).replaceAll("[^\\w.:-]", "_");
         this.visiblePrefix =
                 "spring-cache/" + visible.substring(0, Math.min(visible.length(), MAX_VISIBLE_CHARS)) + "/";
-        final String generationName = nameOf("") + ".generation";
+        this.generationName = nameOf("") + ".generation";
         this.generationKey = bytesOf(generationName);
         final LocalLimits limits = configuration.local();
         this.local = limits == null ? null : new LocalEntries(client, visiblePrefix, generationName, limits);
+    }
+
+    String generationName() {
+        return generationName;
+    }
+
+    /** Ask before a read: the removal may end during it. */
+    private boolean isBeingRemoved(final Address address) {
+        return removals.contains(address.name()) || removals.contains(generationName);
     }
 
     Address addressOf(final Object given) {
@@ -101,12 +119,12 @@ final class Entries {
     /** Null for a miss. It gives no generation: with a stale one, a put would be lost. */
     byte @Nullable [] localValue(final Address address) {
         final LocalEntries copies = local;
-        return copies == null ? null : valueOf(address, copies.get(address.name()));
+        return copies == null || isBeingRemoved(address) ? null : valueOf(address, copies.get(address.name()));
     }
 
     CompletableFuture<Optional<byte[]>> localValueLater(final Address address, final Executor executor) {
         final LocalEntries copies = local;
-        if (copies == null) {
+        if (copies == null || isBeingRemoved(address)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         final CompletableFuture<Stored> read = copies.getLater(address.name());
@@ -123,7 +141,8 @@ final class Entries {
     }
 
     Found get(final Address address) {
-        return found(address, Stored.of(keys.getAllBytes(keysOf(address))));
+        final boolean isMiss = isBeingRemoved(address);
+        return found(address, Stored.of(keys.getAllBytes(keysOf(address)))).missIf(isMiss);
     }
 
     /**
@@ -138,9 +157,10 @@ final class Entries {
     }
 
     CompletableFuture<Found> getLater(final Address address, final Executor executor) {
+        final boolean isMiss = isBeingRemoved(address);
         // Never on the caller's thread, since it may create the generation.
         return read(address)
-                .thenApplyAsync(stored -> found(address, stored), executor)
+                .thenApplyAsync(stored -> found(address, stored).missIf(isMiss), executor)
                 .exceptionallyComposeAsync(CompletableFuture::failedFuture, executor);
     }
 

@@ -9,6 +9,7 @@ import org.springframework.cache.support.NullValue;
 /** One call with {@code sync = true}: it hits, takes the value of another's load, or loads. */
 final class LoadingCall {
     private final Entries entries;
+    private final EntryWriter writer;
     private final CacheValues values;
     private final CacheCounts counts;
     private final SharedLoads loads;
@@ -19,14 +20,18 @@ final class LoadingCall {
     /** The load whose loader makes this call. It is noted now, since later steps may run on other threads. */
     private final SharedLoads.@Nullable Load outer = SharedLoads.current();
 
+    private boolean hasMetFailure;
+
     LoadingCall(
             final Entries entries,
+            final EntryWriter writer,
             final CacheValues values,
             final CacheCounts counts,
             final SharedLoads loads,
             final Object key,
             final Caller caller) {
         this.entries = entries;
+        this.writer = writer;
         this.values = values;
         this.counts = counts;
         this.loads = loads;
@@ -57,11 +62,15 @@ final class LoadingCall {
         if (outcome == SharedLoads.NoValue.READ_AGAIN) {
             return read();
         }
-        // After a failure or an unreadable value, all waiters load at once. In turns, the last would wait for every
-        // other's failure.
-        return hitOr(
-                outcome instanceof SharedLoads.Value value ? value.bytes() : null,
-                () -> loads.beginAlone(address, generation, outer).run(this::load));
+        if (outcome instanceof SharedLoads.Failure failure) {
+            // Waiters share one further try. With more, the last would wait for every other's failure.
+            final boolean isSecond = hasMetFailure;
+            hasMetFailure = true;
+            return isSecond ? CompletableFuture.failedFuture(failure.error()) : read();
+        }
+        // A value that cannot be read back serves no other caller, so all load at once.
+        return hitOr(((SharedLoads.Value) outcome).bytes(), () -> loads.beginAlone(address, generation, outer)
+                .run(this::load));
     }
 
     private CompletableFuture<Object> recheck(final SharedLoads.Load load) {
@@ -76,7 +85,7 @@ final class LoadingCall {
     private CompletableFuture<Object> store(final SharedLoads.Load load, final @Nullable Object value) {
         final Entries.Content content = values.encode(key, value);
         load.share(content.bytes());
-        counts.countPut(entries.put(address, load.hasCleared() ? entries.generation() : load.generation(), content));
+        counts.countPut(writer.put(address, load.hasCleared() ? entries::generation : load::generation, content));
         return CompletableFuture.completedFuture(value == null ? NullValue.INSTANCE : value);
     }
 

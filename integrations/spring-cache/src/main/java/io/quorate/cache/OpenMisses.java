@@ -1,14 +1,15 @@
 package io.quorate.cache;
 
 import io.quorate.version.Version;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the generation from a miss to its put, which Spring calls apart. That saves a round trip, and a value that was loaded
@@ -18,7 +19,7 @@ final class OpenMisses {
     /** Not every miss gets its put. */
     private static final int CAPACITY = 4_096;
 
-    /** For so long, a future that never puts can keep its key out of the cache after a clear. */
+    /** A later put is not taken for the end of a future's load, unless its {@link AsyncCall} says so. */
     private static final long OVERLAP_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long NO_THREAD = -1;
@@ -30,13 +31,16 @@ final class OpenMisses {
 
     enum NoGeneration implements Reading {
         NO_MISS,
-        TIMED_OUT
+        FAILED
     }
 
     /** A get with a future belongs to the thread that began it, and to the one that runs its continuations while it does so. */
     static final class FutureCall {
         /** The manager's own threads serve all callers. */
         private final long beganOn = CacheThreads.isCurrent() ? NO_THREAD : thisThread();
+
+        /** Null for a direct call of the cache. */
+        private final @Nullable AsyncCall annotated = AsyncCall.current();
 
         private volatile long continuesOn = NO_THREAD;
 
@@ -46,7 +50,7 @@ final class OpenMisses {
         void continueHere(final Runnable continuations) {
             continuesOn = thisThread();
             try {
-                continuations.run();
+                AsyncCall.runIn(annotated, continuations);
             } finally {
                 if (clearedOn == continuesOn && continuesOn != beganOn) {
                     clearedOn = NO_THREAD;
@@ -58,12 +62,13 @@ final class OpenMisses {
 
     private record ThreadMiss(String name, long thread) {}
 
-    private record FutureMiss(Reading reading, FutureCall call, long timeNs) {}
+    /** {@code isInherited} if its reading is that of an earlier miss. */
+    record FutureMiss(Reading reading, FutureCall call, long timeNs, boolean isInherited) {}
 
     private final Map<ThreadMiss, Reading> ofThreads = new LinkedHashMap<>();
 
     /** By name, the oldest first. None is empty. */
-    private final Map<String, Deque<FutureMiss>> ofFutures = new LinkedHashMap<>();
+    private final Map<String, List<FutureMiss>> ofFutures = new LinkedHashMap<>();
 
     private final LongSupplier clockNs;
     private int futureCount;
@@ -81,60 +86,57 @@ final class OpenMisses {
 
     synchronized void addForFuture(final String name, final Reading reading, final FutureCall call) {
         final long nowNs = clockNs.getAsLong();
-        final Deque<FutureMiss> open = ofFutures.computeIfAbsent(name, same -> new ArrayDeque<>(1));
-        open.add(new FutureMiss(reading, call, nowNs));
+        final List<FutureMiss> open = ofFutures.computeIfAbsent(name, same -> new ArrayList<>(1));
+        open.add(new FutureMiss(reading, call, nowNs, false));
+        if (call.annotated != null) {
+            call.annotated.addMiss(name, open.get(open.size() - 1));
+        }
         futureCount++;
-        while (nowNs - open.getFirst().timeNs() > OVERLAP_NS) {
-            open.removeFirst();
+        while (nowNs - open.get(0).timeNs() > OVERLAP_NS) {
+            open.remove(0);
             futureCount--;
         }
         if (futureCount > CAPACITY) {
-            removeNewest(ofFutures.keySet().iterator().next());
+            remove(ofFutures.keySet().iterator().next(), miss -> true);
         }
     }
 
     synchronized Reading take(final String name) {
-        final long thread = thisThread();
-        final Reading own = ofThreads.remove(new ThreadMiss(name, thread));
-        if (own != null) {
-            return own;
+        final AsyncCall annotated = AsyncCall.current();
+        if (annotated == null) {
+            final Reading own = ofThreads.remove(new ThreadMiss(name, thisThread()));
+            return own == null ? takeOldest(name) : own;
         }
-        final Deque<FutureMiss> open = ofFutures.get(name);
-        if (open == null) {
-            return NoGeneration.NO_MISS;
+        final FutureMiss own = annotated.takeMiss(name);
+        if (own == null) {
+            return Objects.requireNonNullElse(
+                    ofThreads.remove(new ThreadMiss(name, thisThread())), NoGeneration.NO_MISS);
         }
-        // Nobody can tell which put belongs to which future, so the oldest generation counts until the last of them has
-        // put.
-        final Reading oldest = open.stream()
-                .filter(miss -> miss.call().clearedOn != thread)
-                .map(FutureMiss::reading)
-                .reduce(NoGeneration.NO_MISS, (earlier, later) -> earlier instanceof Generation ? earlier : later);
-        if (oldest != NoGeneration.NO_MISS) {
-            endOne(name, open, thread);
-        }
-        return oldest;
+        remove(name, miss -> miss.call() == own.call());
+        return own.call().clearedOn == thisThread() ? NoGeneration.NO_MISS : own.reading();
     }
 
-    /** Ends the newest miss that counts for this thread, and all that are overdue. Those of its generation take over its time. */
-    private void endOne(final String name, final Deque<FutureMiss> open, final long thread) {
-        final FutureMiss ended = open.stream()
-                .filter(miss -> miss.call().clearedOn != thread)
-                .reduce((earlier, later) -> later)
-                .orElseThrow();
-        final long nowNs = clockNs.getAsLong();
-        final List<FutureMiss> rest = open.stream()
-                .filter(miss -> miss.call() != ended.call())
-                .map(miss -> miss.reading().equals(ended.reading()) && ended.timeNs() - miss.timeNs() > 0
-                        ? new FutureMiss(miss.reading(), miss.call(), ended.timeNs())
-                        : miss)
-                .filter(miss -> nowNs - miss.timeNs() <= OVERLAP_NS)
-                .toList();
-        futureCount -= open.size() - rest.size();
-        open.clear();
-        open.addAll(rest);
-        if (open.isEmpty()) {
-            ofFutures.remove(name);
+    /**
+     * This put may belong to any open miss, so the others inherit the oldest generation. They pass it on to no later miss: a popular key would
+     * never be cached.
+     */
+    private Reading takeOldest(final String name) {
+        final List<FutureMiss> open = ofFutures.getOrDefault(name, List.of());
+        final FutureMiss oldest = open.stream()
+                .filter(miss -> miss.call().clearedOn != thisThread())
+                .reduce((earlier, later) -> earlier.reading() instanceof Generation ? earlier : later)
+                .orElse(null);
+        if (oldest == null) {
+            return NoGeneration.NO_MISS;
         }
+        if (!oldest.isInherited()) {
+            open.replaceAll(miss -> miss.reading().equals(oldest.reading()) || miss.timeNs() - oldest.timeNs() < 0
+                    ? miss
+                    : new FutureMiss(oldest.reading(), miss.call(), miss.timeNs(), true));
+        }
+        final long nowNs = clockNs.getAsLong();
+        remove(name, miss -> miss.call() == oldest.call() || nowNs - miss.timeNs() > OVERLAP_NS);
+        return oldest.reading();
     }
 
     /** After its own clear, a thread can refill the cache. */
@@ -142,19 +144,19 @@ final class OpenMisses {
         final long thread = thisThread();
         ofThreads.keySet().removeIf(miss -> miss.thread() == thread);
         ofFutures.values().stream()
-                .flatMap(Deque::stream)
+                .flatMap(List::stream)
                 .map(FutureMiss::call)
                 .filter(call -> call.beganOn == thread || call.continuesOn == thread)
                 .forEach(call -> call.clearedOn = thread);
     }
 
-    private void removeNewest(final String name) {
-        final Deque<FutureMiss> open = Objects.requireNonNull(ofFutures.get(name));
-        open.removeLast();
-        futureCount--;
-        if (open.isEmpty()) {
-            ofFutures.remove(name);
-        }
+    private void remove(final String name, final Predicate<FutureMiss> isOver) {
+        ofFutures.computeIfPresent(name, (same, open) -> {
+            futureCount -= open.size();
+            open.removeIf(isOver);
+            futureCount += open.size();
+            return open.isEmpty() ? null : open;
+        });
     }
 
     private static long thisThread() {

@@ -25,7 +25,8 @@ import org.springframework.context.ConfigurableApplicationContext;
  * <p><b>Threads.</b> Thread-safe. Calls block like those of the client. Futures complete on daemon threads of this manager, which end when idle.
  *
  * <p><b>Errors.</b> A put that the nodes refuse removes the entry, and is no error. A cluster that cannot be reached causes a
- * {@link io.quorate.error.QuorateException}, which Spring passes to its {@code CacheErrorHandler}.
+ * {@link io.quorate.error.QuorateException}, which Spring passes to its {@code CacheErrorHandler}. After a write that has thrown, its key
+ * is removed in the background.
  */
 public final class QuorateCacheManager extends AbstractCacheManager implements DisposableBean {
     static final String SERIALIZER_BEAN = "quorateCacheSerializer";
@@ -35,6 +36,7 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
     private final CacheWrites writes;
     private final ValueFormat format;
     private final CacheThreads executor;
+    private final PendingRemovals removals;
     private final Map<String, QuorateCache> created = new ConcurrentHashMap<>();
     private final List<Consumer<QuorateCache>> observers = new CopyOnWriteArrayList<>();
 
@@ -55,6 +57,7 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
         this.writes = new CacheWrites(client.atomic());
         this.format = defaultFormat(context, options);
         this.executor = new CacheThreads(client, context.getClassLoader());
+        this.removals = new PendingRemovals(executor, System::nanoTime);
     }
 
     /**
@@ -114,16 +117,16 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
                 .orElse(format);
         final CacheValues values = new CacheValues(name, configuration, chosen);
         final CacheCounts counts = new CacheCounts();
-        return new QuorateCache(
-                name,
-                configuration,
-                counts,
-                prefix -> new Region(
-                        new Entries(client, writes, prefix, name, configuration),
-                        values,
-                        counts,
-                        new SharedLoads(configuration.loadWait()),
-                        executor));
+        return new QuorateCache(name, configuration, counts, prefix -> {
+            final Entries entries = new Entries(client, writes, removals, prefix, name, configuration);
+            return new Region(
+                    entries,
+                    new EntryWriter(entries, removals),
+                    values,
+                    counts,
+                    new SharedLoads(configuration.loadWait()),
+                    executor);
+        });
     }
 
     @Override
@@ -132,13 +135,14 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
     }
 
     /**
-     * Frees the local copies; later hits are read by quorum. Spring calls it for a bean. It does not close the client.
+     * Frees the local copies, and ends the retries of failed writes. Later hits are read by quorum. Spring calls it for a bean. It does not close the client.
      *
      * @since 0.7.0
      */
     @Override
     public void destroy() {
         created.values().forEach(QuorateCache::endLocalHits);
+        removals.close();
     }
 
     CacheThreads executor() {

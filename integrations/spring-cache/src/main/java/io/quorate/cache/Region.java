@@ -1,10 +1,12 @@
 package io.quorate.cache;
 
 import io.quorate.error.QuorateException;
+import io.quorate.version.Version;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of a cache under one prefix. Every write has taken effect when it returns. Results are as {@link CacheValues} decodes them. */
@@ -12,6 +14,7 @@ final class Region {
     private static final int MAX_REPLACEMENTS = 100;
 
     private final Entries entries;
+    private final EntryWriter writer;
     private final CacheValues values;
     private final CacheCounts counts;
     private final SharedLoads loads;
@@ -21,11 +24,13 @@ final class Region {
 
     Region(
             final Entries entries,
+            final EntryWriter writer,
             final CacheValues values,
             final CacheCounts counts,
             final SharedLoads loads,
             final Executor executor) {
         this.entries = entries;
+        this.writer = writer;
         this.values = values;
         this.counts = counts;
         this.loads = loads;
@@ -98,33 +103,38 @@ final class Region {
     private void noteFailure(
             final Entries.Address address, final Throwable error, final Consumer<OpenMisses.Reading> onMiss) {
         final QuorateException timeout = Outage.timeoutIn(error);
+        onMiss.accept(OpenMisses.NoGeneration.FAILED);
         if (timeout != null) {
-            onMiss.accept(OpenMisses.NoGeneration.TIMED_OUT);
             outage.begin(timeout, () -> entries.read(address));
         }
     }
 
     CompletableFuture<Object> getOrLoad(final Object key, final Caller caller) {
-        return new LoadingCall(entries, values, counts, loads, key, caller).start();
+        return new LoadingCall(entries, writer, values, counts, loads, key, caller).start();
     }
 
     void put(final Object key, final @Nullable Object value) {
         final Entries.Address address = entries.addressOf(key);
-        final OpenMisses.Reading ofMiss = misses.take(address.name());
-        if (ofMiss == OpenMisses.NoGeneration.TIMED_OUT) {
-            outage.failIfLasting();
-        }
+        final Supplier<@Nullable Version> generation = generationAfter(misses.take(address.name()));
         final Entries.Content content;
         try {
             content = values.encode(key, value);
         } catch (final RuntimeException e) {
-            entries.evict(address);
+            writer.evict(address);
             throw e;
         }
-        counts.countPut(entries.put(
-                address,
-                ofMiss instanceof OpenMisses.Generation read ? read.version() : entries.generation(),
-                content));
+        counts.countPut(writer.put(address, generation, content));
+    }
+
+    private Supplier<@Nullable Version> generationAfter(final OpenMisses.Reading miss) {
+        if (miss == OpenMisses.NoGeneration.FAILED) {
+            // A load's put fails here, where no removal follows. Otherwise an outage would remove every entry that was
+            // read in it.
+            outage.failIfLasting();
+            final Version present = entries.generation();
+            return () -> present;
+        }
+        return miss instanceof OpenMisses.Generation read ? read::version : entries::generation;
     }
 
     /** Returns the present value, or null if there was none. */
@@ -132,6 +142,7 @@ final class Region {
     Object putIfAbsent(final Object key, final @Nullable Object value) {
         final Entries.Address address = entries.addressOf(key);
         final Entries.Content content = values.encode(key, value);
+        writer.settle(address);
         for (int i = 0; i < MAX_REPLACEMENTS; i++) {
             final Entries.Found found = entries.getToReplace(address);
             final Object present = values.decode(found.value());
@@ -149,12 +160,12 @@ final class Region {
     }
 
     void evict(final Object key) {
-        entries.evict(entries.addressOf(key));
+        writer.evict(entries.addressOf(key));
         counts.removals().increment();
     }
 
     void clear() {
-        entries.clear();
+        writer.clear();
         misses.forgetOfThisThread();
         loads.noteClearByThisThread();
     }

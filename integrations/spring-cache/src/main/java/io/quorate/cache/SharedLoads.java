@@ -44,9 +44,10 @@ final class SharedLoads {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Value(byte[] bytes) implements Outcome {}
 
+    record Failure(Throwable error) implements Outcome {}
+
     enum NoValue implements Outcome {
-        READ_AGAIN,
-        FAILED
+        READ_AGAIN
     }
 
     /** The caller must {@link #run} it. */
@@ -82,7 +83,7 @@ final class SharedLoads {
             }
             return CompletableFuture.completedFuture(this)
                     .thenCompose(work)
-                    .whenComplete((result, error) -> end(error == null ? NoValue.READ_AGAIN : NoValue.FAILED));
+                    .whenComplete((result, error) -> end(error == null ? NoValue.READ_AGAIN : new Failure(error)));
         }
 
         CompletableFuture<?> callLoader(final Supplier<CompletableFuture<?>> loader) {
@@ -100,7 +101,7 @@ final class SharedLoads {
             value.complete(new Value(loaded));
         }
 
-        private void end(final NoValue outcome) {
+        private void end(final Outcome outcome) {
             endedCounts.incrementAndGet(stripeOf(key.address()));
             running.remove(key, this);
             needed.clear();

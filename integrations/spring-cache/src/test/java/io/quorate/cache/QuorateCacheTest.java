@@ -32,16 +32,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
@@ -50,6 +49,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.cache.support.SimpleValueWrapper;
@@ -57,6 +58,9 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
 
 class QuorateCacheTest {
+    private static final int WAITERS = 4;
+
+    private final List<Thread> threads = new ArrayList<>();
     private final EmbeddedCluster cluster =
             EmbeddedCluster.builder().storeLimits(Long.MAX_VALUE, 2 << 20).start();
     private final QuorateClient client =
@@ -407,37 +411,79 @@ class QuorateCacheTest {
     }
 
     @Test
-    void shouldLetAllWaitersLoadAtOnceWhenTheirLoadGivesNoValue() throws InterruptedException {
-        for (final Consumer<CompletableFuture<Object>> end : List.<Consumer<CompletableFuture<Object>>>of(
-                load -> load.completeExceptionally(new IOException()),
-                load -> load.complete(new File("not allowed")))) {
-            cache.clear();
-            final CompletableFuture<Object> first = new CompletableFuture<>();
-            final CountDownLatch begun = new CountDownLatch(1);
-            final CompletableFuture<Object> call = cache.retrieve("k", () -> {
-                begun.countDown();
-                return first;
-            });
-            begun.await();
-            final CyclicBarrier all = new CyclicBarrier(4);
-            final List<Thread> threads = new ArrayList<>();
-            final List<CompletableFuture<Integer>> waiters = Stream.generate(() -> CompletableFuture.supplyAsync(
-                            () -> cache.get("k", () -> all.await(30, TimeUnit.SECONDS)),
-                            task -> threads.add(new Thread(task))))
-                    .limit(4)
-                    .toList();
-            threads.forEach(Thread::start);
-            Poll.until("all wait", () -> threads.stream().allMatch(QuorateCacheTest::waitsForALoad));
-            assertFalse(call.isDone());
-            end.accept(first);
-            assertEquals(
-                    4, waiters.stream().map(CompletableFuture::join).distinct().count());
+    void shouldCacheAPopularKeyWhenItsFuturesKeepOverlappingAfterAClear() {
+        cache.retrieve("k").join();
+        other.clear();
+
+        for (int loads = 1; cache.retrieve("k").join() == null; loads++) {
+            assertTrue(loads <= 3);
+            cache.put("k", "load " + loads);
         }
+
+        assertEquals("load 3", other.get("k", String.class));
     }
 
-    private static boolean waitsForALoad(final Thread thread) {
-        return Stream.of(thread.getStackTrace())
-                .anyMatch(frame -> frame.getMethodName().equals("after"));
+    @Test
+    void shouldLetAllWaitersLoadAtOnceWhenTheirLoadCannotBeReadBack() {
+        final CompletableFuture<Object> first = new CompletableFuture<>();
+        final CyclicBarrier all = new CyclicBarrier(WAITERS);
+        final List<CompletableFuture<Object>> waiters = waitFor(first, () -> all.await(30, TimeUnit.SECONDS));
+
+        first.complete(new File("not allowed"));
+
+        assertEquals(
+                WAITERS,
+                waiters.stream().map(CompletableFuture::join).distinct().count());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldShareOneFurtherTryWhenALoadFails(final boolean failsTwice) {
+        final CompletableFuture<Object> first = new CompletableFuture<>();
+        final AtomicInteger loads = new AtomicInteger();
+        final List<CompletableFuture<Object>> waiters = waitFor(first, () -> {
+            loads.incrementAndGet();
+            Poll.until("the others wait once more", () -> loads.get() > 1 || countWaiting(2) == WAITERS - 1);
+            if (failsTwice) {
+                throw new IOException("second");
+            }
+            return "second";
+        });
+
+        first.completeExceptionally(new IOException("first"));
+
+        for (final CompletableFuture<Object> waiter : waiters) {
+            assertEquals(
+                    "second",
+                    waiter.exceptionally(error -> error.getCause().getCause().getMessage())
+                            .join());
+            assertEquals(failsTwice, waiter.isCompletedExceptionally());
+        }
+        assertEquals(1, loads.get());
+    }
+
+    private List<CompletableFuture<Object>> waitFor(
+            final CompletableFuture<Object> first, final Callable<Object> loader) {
+        final CompletableFuture<Object> call = cache.retrieve("k", () -> first);
+        Poll.until("it loads", () -> first.getNumberOfDependents() > 0);
+        final List<CompletableFuture<Object>> waiters = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> cache.get("k", loader), task -> threads.add(new Thread(task))))
+                .limit(WAITERS)
+                .toList();
+        threads.forEach(Thread::start);
+        Poll.until("all wait", () -> countWaiting(1) == WAITERS);
+        assertFalse(call.isDone());
+        return waiters;
+    }
+
+    /** The threads that have begun so many waits for a load. */
+    private long countWaiting(final int waits) {
+        return threads.stream()
+                .filter(thread -> Stream.of(thread.getStackTrace())
+                                .filter(frame -> frame.getMethodName().equals("after"))
+                                .count()
+                        == waits)
+                .count();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.quorate.springtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.data.domain.Limit;
@@ -186,6 +189,20 @@ class CacheDifferentialTest {
                                     .formatted(seed, sequence, step, cache.getName(), call, key));
                 }
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Quotes.Style.class)
+    void shouldEndAsRedisDoesWhenAnnotatedMethodsRunConcurrently(final Quotes.Style style) throws Exception {
+        final long seed = Long.getLong("cache.seed", new Random().nextLong());
+        System.out.println("seed " + seed);
+        final RedisCacheManager redis = RedisCacheManager.builder(SameAsRedisTest.OnRedis.immediateWriter(connections))
+                .build();
+
+        try (var theirs = new ConcurrentCalls(Quotes.start(redis), style);
+                var ours = new ConcurrentCalls(Quotes.start(client), style)) {
+            assertIterableEquals(theirs.run(seed), ours.run(seed), "seed " + seed);
         }
     }
 

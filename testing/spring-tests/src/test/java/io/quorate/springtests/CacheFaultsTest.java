@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.cache.QuorateCacheManager;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.testkit.internal.Poll;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.cache.Cache;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** Caches on real nodes that fail. The tests go on with what the one before has left of them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -96,7 +98,10 @@ class CacheFaultsTest {
         try (QuorateClient client = connect("400ms")) {
             final LongSupplier operations = () -> client.metrics().value(Counter.ATOMIC_GETS)
                     + client.metrics().value(Counter.ATOMIC_WRITES);
-            final Cache cache = Caches.remote(client, "outage");
+            final QuorateCacheManager manager = new QuorateCacheManager(client, new GenericApplicationContext());
+            // Its removals in the background would count as operations.
+            manager.destroy();
+            final Cache cache = manager.getCache("outage");
             final Runnable awaitService = () -> Awaitility.await()
                     .ignoreExceptions()
                     .pollInSameThread()

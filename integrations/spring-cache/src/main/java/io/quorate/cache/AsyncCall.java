@@ -1,0 +1,120 @@
+package io.quorate.cache;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of an annotated method that returns a future, a {@code Mono} or a {@code Flux}. Spring passes no context to a cache, so the call is
+ * <em>current</em> on whichever thread runs Spring's part of it. The method and its caller run outside.
+ */
+final class AsyncCall {
+    private static final ThreadLocal<@Nullable AsyncCall> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Move> MOVE = new ThreadLocal<>();
+    private static final CompletableFuture<?> NO_MOVE = CompletableFuture.completedFuture(true);
+
+    /** A result that has left its event loop. */
+    private record Move(AsyncCall call, WriteOrder.Ticket ticket) {}
+
+    private final CacheThreads threads;
+    private final WriteOrder order;
+    private final Map<String, OpenMisses.FutureMiss> misses = new ConcurrentHashMap<>();
+    private volatile CompletableFuture<?> lastMove = NO_MOVE;
+
+    AsyncCall(final CacheThreads threads, final WriteOrder order) {
+        this.threads = threads;
+        this.order = order;
+    }
+
+    interface Step<E extends Throwable> {
+        @Nullable
+        Object run() throws E;
+    }
+
+    static @Nullable AsyncCall current() {
+        return CURRENT.get();
+    }
+
+    /** With null, the step runs outside every call. */
+    static <E extends Throwable> @Nullable Object callIn(final @Nullable AsyncCall call, final Step<E> step) throws E {
+        final AsyncCall before = CURRENT.get();
+        CURRENT.set(call);
+        try {
+            return step.run();
+        } finally {
+            CURRENT.set(before);
+        }
+    }
+
+    static void runIn(final @Nullable AsyncCall call, final Runnable step) {
+        callIn(call, () -> {
+            step.run();
+            return null;
+        });
+    }
+
+    /** Null unless Spring is at work on a result that has come from an event loop. */
+    static WriteOrder.@Nullable Ticket currentTicket() {
+        final AsyncCall call = current();
+        final Move move = call == null ? null : MOVE.get();
+        return move == null
+                ? null
+                : new WriteOrder.Ticket(
+                        move.ticket().order(),
+                        move.ticket().number(),
+                        !move.call().equals(call));
+    }
+
+    /** Passes one sequence of signals from the method to Spring, in order. They move only off an event loop, since they lose their thread-locals. */
+    final class Results implements Executor {
+        private final UnaryOperator<Runnable> beforeMove;
+        private volatile CompletableFuture<?> last = NO_MOVE;
+
+        Results(final UnaryOperator<Runnable> beforeMove) {
+            this.beforeMove = beforeMove;
+        }
+
+        @Override
+        public void execute(final Runnable signal) {
+            final CompletableFuture<?> previous = last;
+            if (previous.isDone() && !threads.isOnEventLoop()) {
+                runIn(AsyncCall.this, signal);
+                return;
+            }
+            final Move move = new Move(AsyncCall.this, order.open());
+            final Runnable moved = beforeMove.apply(signal);
+            // Noted first, since the signal may cause the next one.
+            final CompletableFuture<Boolean> end = new CompletableFuture<>();
+            last = end;
+            lastMove = end;
+            final var unused = previous.thenRun(() -> threads.execute(() -> run(move, moved, end)));
+        }
+    }
+
+    private void run(final Move move, final Runnable signal, final CompletableFuture<Boolean> end) {
+        MOVE.set(move);
+        try {
+            runIn(this, signal);
+        } finally {
+            MOVE.remove();
+            order.close(move.ticket());
+            end.complete(true);
+        }
+    }
+
+    /** Runs a cancellation once Spring has the results that are on their way, or it would skip their writes. */
+    void afterMoves(final Runnable cancel) {
+        final var unused = lastMove.thenRun(() -> runIn(this, cancel));
+    }
+
+    void addMiss(final String name, final OpenMisses.FutureMiss miss) {
+        misses.put(name, miss);
+    }
+
+    OpenMisses.@Nullable FutureMiss takeMiss(final String name) {
+        return misses.remove(name);
+    }
+}

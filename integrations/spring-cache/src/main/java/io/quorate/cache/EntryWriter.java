@@ -1,0 +1,73 @@
+package io.quorate.cache;
+
+import io.quorate.version.Version;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The puts, evicts and clears of one cache. They block, keep the {@link WriteOrder}, and leave {@link PendingRemovals} if they throw. */
+final class EntryWriter {
+    private final Entries entries;
+    private final PendingRemovals removals;
+
+    EntryWriter(final Entries entries, final PendingRemovals removals) {
+        this.entries = entries;
+        this.removals = removals;
+    }
+
+    /** Returns false if the key has lost its entry instead. */
+    boolean put(
+            final Entries.Address address,
+            final Supplier<@Nullable Version> generation,
+            final Entries.Content content) {
+        return write(
+                address.name(), () -> entries.put(address, generation.get(), content), () -> entries.evict(address));
+    }
+
+    void evict(final Entries.Address address) {
+        final Runnable evict = () -> entries.evict(address);
+        write(address.name(), asWrite(evict), evict);
+    }
+
+    void clear() {
+        write(null, asWrite(entries::clear), entries::clear);
+    }
+
+    /** Blocks until a key holds no value that this instance has failed to replace or remove. */
+    void settle(final Entries.Address address) {
+        removals.finish(entries.generationName());
+        removals.finish(address.name());
+    }
+
+    private static BooleanSupplier asWrite(final Runnable removal) {
+        return () -> {
+            removal.run();
+            return true;
+        };
+    }
+
+    /** A clear has no entry. */
+    private boolean write(final @Nullable String entry, final BooleanSupplier write, final Runnable removal) {
+        final Work work = new Work(removals, entry == null ? entries.generationName() : entry, write, removal);
+        final WriteOrder.Ticket ticket = AsyncCall.currentTicket();
+        return ticket == null ? work.write() : ticket.order().write(ticket, new WriteOrder.Key(this, entry), work);
+    }
+
+    private record Work(PendingRemovals removals, String name, BooleanSupplier change, Runnable removal)
+            implements WriteOrder.Work {
+        @Override
+        public boolean write() {
+            return removals.writeOrRemoveLater(name, change, removal);
+        }
+
+        @Override
+        public void remove() {
+            removals.writeOrRemoveLater(name, asWrite(removal), removal);
+        }
+
+        @Override
+        public void giveUp() {
+            removals.add(name, removal);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.quorate.springtests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.QuorateClient;
+import io.quorate.error.QuorateException;
+import io.quorate.springtests.Quotes.Action;
+import io.quorate.springtests.Quotes.Style;
+import io.quorate.testkit.internal.Poll;
+import io.quorate.transport.inprocess.EmbeddedCluster;
+import io.quorate.transport.inprocess.EmbeddedNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.LoggingCacheErrorHandler;
+import org.springframework.context.ConfigurableApplicationContext;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
+
+/** Annotated methods whose results end on an event loop. */
+class AsyncWritesTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private final EmbeddedCluster cluster = EmbeddedCluster.start(3);
+    private final QuorateClient client =
+            cluster.clientBuilder().requestTimeout(TIMEOUT).connect();
+    private final ConfigurableApplicationContext context = Quotes.start(client);
+    private final Quotes quotes = context.getBean(Quotes.class);
+    private final Cache own = context.getBean(CacheManager.class).getCache("quotes");
+    private final Cache other = Caches.remote(client, "quotes");
+
+    @AfterEach
+    void stop() {
+        context.close();
+        client.close();
+        cluster.close();
+    }
+
+    private static void answerOnEventLoop(final CompletableFuture<String> query, final String value) {
+        Mono.fromRunnable(() -> query.complete(value))
+                .subscribeOn(Schedulers.single())
+                .block(TIMEOUT);
+    }
+
+    private CompletableFuture<String> write(final Style style, final Action action) {
+        final CompletableFuture<String> query = new CompletableFuture<>();
+        final CompletableFuture<String> result = style.call(quotes, action, "k", () -> query);
+        answerOnEventLoop(query, "new");
+        return result;
+    }
+
+    private CompletableFuture<String> miss(final Style style, final CompletableFuture<String> query) {
+        final CompletableFuture<String> result = style.call(quotes, Action.GET, "k", () -> query);
+        Poll.until("it loads", () -> query.getNumberOfDependents() > 0);
+        return result;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FUTURE", "MONO", "FLUX"})
+    void shouldEvictWhenTheCallerCancelsBeforeTheAcknowledgement(final Style style) {
+        own.put("k", "old");
+        cluster.nodes().forEach(EmbeddedNode::pause);
+        final CompletableFuture<String> put = write(style, Action.PUT);
+        assertTrue(write(style, Action.EVICT).cancel(true));
+        assertFalse(put.isDone());
+        cluster.nodes().forEach(EmbeddedNode::resume);
+
+        put.join();
+        Poll.until("it is evicted", () -> other.get("k") == null);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FUTURE", "MONO", "FLUX"})
+    void shouldCacheOnlyTheLaterLoadWhenAClearComesBetweenTwoMisses(final Style style) {
+        final CompletableFuture<String> older = new CompletableFuture<>();
+        final CompletableFuture<String> newer = new CompletableFuture<>();
+        final CompletableFuture<String> first = miss(style, older);
+        other.clear();
+        final CompletableFuture<String> second = miss(style, newer);
+
+        answerOnEventLoop(newer, "new");
+        assertEquals("new", second.join());
+        assertNotNull(other.get("k"));
+
+        answerOnEventLoop(older, "old");
+        assertEquals("old", first.join());
+        assertNull(other.get("k"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FUTURE", "MONO"})
+    void shouldLetTheErrorHandlerDecideWhenAWriteFails(final Style style) {
+        final List<Action> writes = List.of(Action.PUT, Action.EVICT, Action.CLEAR);
+        client.close();
+
+        for (final Action action : writes) {
+            assertInstanceOf(
+                    QuorateException.class,
+                    assertThrows(CompletionException.class, write(style, action)::join)
+                            .getCause());
+        }
+        context.getBean(CacheInterceptor.class).setErrorHandler(new LoggingCacheErrorHandler());
+        writes.forEach(action -> assertEquals("new", write(style, action).join()));
+    }
+
+    @Test
+    void shouldAskForManyRowsAndKeepTheContextWhenAFluxIsCached() {
+        final AtomicLong largestDemand = new AtomicLong();
+        final Flux<String> rows = Flux.range(0, 1_000)
+                .publishOn(Schedulers.single())
+                .map(String::valueOf)
+                .hide()
+                .doOnRequest(count -> largestDemand.accumulateAndGet(count, Math::max));
+
+        assertEquals(1_000, quotes.getFlux("k", rows).count().block(TIMEOUT));
+        assertEquals(256, largestDemand.get());
+        assertEquals(1_000, other.get("k", List.class).size());
+        assertEquals(
+                "ada",
+                quotes.getMono("user", Mono.deferContextual(view -> Mono.just(view.<String>get("user"))))
+                        .contextWrite(Context.of("user", "ada"))
+                        .block(TIMEOUT));
+    }
+
+    @Test
+    void shouldLeaveNoOlderValueWhenAnnotatedMethodsAreNested() {
+        for (int round = 0; round < 100; round++) {
+            final int key = round;
+            Flux.just("1", "2", "3")
+                    .flatMap(value -> quotes.putMono(
+                            key, quotes.evictMono("list", Mono.just(value).publishOn(Schedulers.single()))))
+                    .blockLast(TIMEOUT);
+
+            assertEquals("3", other.get(key, () -> "3"));
+        }
+    }
+}
