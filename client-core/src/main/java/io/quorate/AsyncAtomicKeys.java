@@ -538,8 +538,9 @@ public final class AsyncAtomicKeys {
      * returns false, the future's lease is yours to close.
      *
      * <p>Prefer {@link #withLease}. Here a chain of stages can lose the lease, which is then renewed until the client closes. The client
-     * releases it only if every stage directly behind this future was skipped, and had no other input.
-     * Otherwise it warns once the lease is unreachable.
+     * suspends the renewals only if every stage directly behind this future was skipped, and had no other input. They resume when a method of the
+     * lease is called. Until then, it ends by its TTL, or once it is unreachable.
+     * In other cases the client warns once the lease is unreachable.
      *
      * @param name the atomic key that stands for the lease; write it in no other way
      * @param ttl how long the lease outlasts its last renewal, 100 ms to 24 hours

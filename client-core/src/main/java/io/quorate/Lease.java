@@ -45,9 +45,6 @@ public final class Lease implements AutoCloseable {
     /** Null until somebody asks. Guarded by {@link #isClosed}, since users may lock the lease itself. */
     private @Nullable LossFutures loss;
 
-    /** Proves that code has received it. Its future does not notice if {@code anyOf} or {@code thenCombine} takes a finished result. */
-    private volatile boolean isUsed;
-
     Lease(final AtomicCalls calls, final String name, final LeaseHolder holder) {
         this.calls = calls;
         this.released = new ManagedFuture<>(calls.calls(), null);
@@ -57,7 +54,7 @@ public final class Lease implements AutoCloseable {
 
     /** {@return the name that it was acquired by} */
     public String name() {
-        isUsed = true;
+        holder.noteUse();
         return name;
     }
 
@@ -68,13 +65,13 @@ public final class Lease implements AutoCloseable {
      *     through a floating-point number
      */
     public long token() {
-        isUsed = true;
+        holder.noteUse();
         return holder.token();
     }
 
     /** {@return whether the lease was held a moment ago; once false, it stays false} */
     public boolean isHeld() {
-        isUsed = true;
+        holder.noteUse();
         return holder.isHeld();
     }
 
@@ -86,7 +83,7 @@ public final class Lease implements AutoCloseable {
      * @return completes with the reason, on a thread that the client needs; never if the lease is closed first
      */
     public CompletableFuture<String> lost() {
-        isUsed = true;
+        holder.noteUse();
         synchronized (isClosed) {
             if (loss == null) {
                 loss = new LossFutures(new ManagedFuture<>(calls.calls(), null)::newIncompleteFuture);
@@ -104,7 +101,7 @@ public final class Lease implements AutoCloseable {
      * @since 0.7.0
      */
     public void onLost(final Consumer<String> listener) {
-        isUsed = true;
+        holder.noteUse();
         Objects.requireNonNull(listener, "listener");
         final Faults faults = calls.calls().faults();
         holder.onLoss(reason -> {
@@ -171,15 +168,18 @@ public final class Lease implements AutoCloseable {
         return isFirst;
     }
 
-    /** Checks the condition after a delay, unless the lease was used by then. */
-    void releaseIf(final BooleanSupplier condition, final long delayNs) {
+    /**
+     * Checks the condition after a delay, unless the lease was used by then. It is not released: its future does not notice if {@code anyOf} or
+     * {@code thenCombine} takes a finished result.
+     */
+    void suspendRenewalsIf(final BooleanSupplier condition, final long delayNs) {
         holder.completeAfter(delayNs, () -> {
-            if (!isUsed && !isClosed.get() && condition.getAsBoolean()) {
-                final String reason = "every stage that should receive it was skipped";
-                holder.giveUp(reason);
-                release();
+            if (!holder.isUsed() && !isClosed.get() && condition.getAsBoolean()) {
+                holder.suspendRenewals();
                 LoggerFactory.getLogger(Lease.class)
-                        .warn("lease {} is released, since {}: use withLease", this, reason);
+                        .warn(
+                                "lease \"{}\" is not renewed until one of its methods is called, since every stage that should receive it was skipped: use withLease",
+                                KeyText.of(calls.key(name)));
             }
         });
     }

@@ -77,7 +77,8 @@ final class LeaseRequest {
         final DeliveryFuture<Optional<Lease>> future = new DeliveryFuture<>(
                 calls.calls(),
                 executor,
-                (skipped, won) -> won.ifPresent(lease -> lease.releaseIf(skipped::tryWithdraw, SKIPPED_GRACE_NS)));
+                (skipped, won) ->
+                        won.ifPresent(lease -> lease.suspendRenewalsIf(skipped::tryWithdraw, SKIPPED_GRACE_NS)));
         final LeaseWaiter waiter;
         try {
             waiter = calls.engine().newWaiter(calls.key(name), request);

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link ResourceFuture} that knows when no code has received its result. Java skips the code of a stage that its executor refuses, or that
- * times out while it is queued there. If that has happened to every stage of this future, nobody will close the result.
+ * A {@link ResourceFuture} that notices when probably no code has received its result. Java skips the code of a stage that its executor refuses, or that
+ * times out while it is queued there. If that has happened to every stage of this future, the result may never be closed.
  *
  * <p>It follows the stages that take the result as an argument. Any other use counts as a delivery.
  *
@@ -62,7 +62,7 @@ public final class DeliveryFuture<T> extends ResourceFuture<T> {
 
     private static CancellationException withdrawn() {
         return new CancellationException(
-                "the lease was released, since every stage that should receive it was skipped: acquire it again");
+                "this future has dropped its lease, since every stage that should receive it was skipped: acquire it again");
     }
 
     private void noteUse() {

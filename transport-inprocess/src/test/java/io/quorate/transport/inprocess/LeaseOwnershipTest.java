@@ -16,6 +16,7 @@ import io.quorate.metrics.ClientListener;
 import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -214,10 +216,42 @@ final class LeaseOwnershipTest {
                 () -> !busy.isEmpty() && otherUses.keySet().stream().allMatch(this::isTaken));
         late.orTimeout(1, TimeUnit.MILLISECONDS);
 
-        Poll.until("the skipped ones are free", () -> !isTaken("refused") && !isTaken("late"));
+        Poll.until("the skipped ones are free", () -> {
+            System.gc();
+            return !isTaken("refused") && !isTaken("late");
+        });
         assertThrows(CancellationException.class, refused::join);
         otherUses.keySet().forEach(name -> assertTrue(isTaken(name), name));
         assertTrue(isTaken("dropped"));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldKeepALeaseThatItsFutureHasDroppedWhenOtherCodeHasIt() {
+        final Lease unused = skippedAfterAnyOf("unused");
+        final Lease used = skippedAfterAnyOf("used");
+        final Instant unusedUntil = keys.get("unused").expiresAt();
+        final Instant usedUntil = keys.get("used").expiresAt();
+        System.gc();
+
+        assertTrue(used.isHeld());
+        Poll.until("the unused one has expired", () -> !isTaken("unused"));
+
+        assertFalse(Instant.now().isBefore(unusedUntil));
+        assertFalse(unused.isHeld());
+        assertTrue(used.isHeld() && keys.get("used").expiresAt().isAfter(usedUntil));
+    }
+
+    /** Returns once the future of the acquire has dropped its lease. */
+    @SuppressWarnings("FutureReturnValueIgnored") // as in the program that it imitates
+    private Lease skippedAfterAnyOf(final String name) {
+        final var won = keys.async().acquire(name, Duration.ofSeconds(12), HOUR);
+        Poll.until("it has won", won::isDone);
+        final Optional<?> taken = (Optional<?>)
+                CompletableFuture.anyOf(won, new CompletableFuture<>()).join();
+        won.thenAcceptAsync(lease -> {}, FULL);
+        Poll.until("the future has dropped it", won::isCancelled);
+        return (Lease) taken.orElseThrow();
     }
 
     @Test

@@ -47,6 +47,8 @@ public final class LeaseHolder {
     private boolean hasLapsed;
 
     private volatile boolean isOver;
+    private volatile boolean isUsed;
+    private volatile boolean awaitsUse;
 
     @SuppressWarnings("NullAway.Init") // set by begin
     private byte[] value;
@@ -131,10 +133,22 @@ public final class LeaseHolder {
         final var unused = loss.thenAccept(listener);
     }
 
-    /** Reports a loss, before a release that its user has not asked for. */
-    public void giveUp(final String reason) {
-        isOver = true;
-        calls.post(() -> calls.tellLoss(() -> loss.complete(reason)));
+    /** Notes that some code has received the lease. */
+    public void noteUse() {
+        isUsed = true;
+    }
+
+    public boolean isUsed() {
+        return isUsed;
+    }
+
+    /** Until its first use, the lease is not renewed, and is released if it becomes {@linkplain #onUnreachable unreachable}. */
+    public void suspendRenewals() {
+        awaitsUse = true;
+    }
+
+    private boolean isSuspended() {
+        return awaitsUse && !isUsed;
     }
 
     /** Ends the lease. {@code onEnd} gets the error, or null. */
@@ -166,7 +180,12 @@ public final class LeaseHolder {
         final Handle watched = handle;
         if (watched != null && watched.reference.refersTo(null) && isHeld()) {
             handle = null;
-            complete(watched.notice);
+            if (isSuspended()) {
+                // If that fails, the TTL ends it.
+                release(error -> {});
+            } else {
+                complete(watched.notice);
+            }
         }
     }
 
@@ -197,7 +216,12 @@ public final class LeaseHolder {
         if (!calls.isRunning()) {
             lose("the client was closed");
         } else if (!isHeld()) {
-            lose("it could not be renewed within its TTL");
+            lose(
+                    isSuspended()
+                            ? "every stage that should receive it was skipped"
+                            : "it could not be renewed within its TTL");
+        } else if (isSuspended()) {
+            checkAfter(ttlNs / RETRY_SHARE);
         } else if (dueInNs > 0) {
             checkAfter(dueInNs);
         } else {
