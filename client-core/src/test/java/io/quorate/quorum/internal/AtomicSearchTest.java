@@ -21,6 +21,7 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.ReplyFields;
+import io.quorate.transport.internal.fields.TurnFields;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.lang.reflect.Proxy;
@@ -51,6 +52,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>A replica serves a request in two steps, between which anything can happen. A phase hears any two replicas. Any
  * record that was ever sent can arrive at any replica at any time, which covers late and duplicate messages, and repair.
  * A replica serves a conditional prepare as a prepare or as a read, whatever it holds.
+ *
+ * <p>With a queue, a replica may hold a prepare for any time, or decline it. It may repeat any vote that it has given, to a read or an accept.
+ * An accept that shares a sync is one whose second step comes right before the next prepare's first.
  */
 final class AtomicSearchTest {
 
@@ -61,6 +65,7 @@ final class AtomicSearchTest {
     /** The records of a replica, or what a request has seen of them; -1 for one that it has not seen yet. */
     private record Pair(int promise, int state, boolean isOfPrepare) {
         static final Pair UNSEEN = new Pair(-1, -1);
+        static final Pair DECLINED = new Pair(0, 0);
 
         Pair(final int promise, final int state) {
             this(promise, state, false);
@@ -91,12 +96,27 @@ final class AtomicSearchTest {
      *
      * @param held its records, as numbers in {@link #records}
      * @param seen by client
+     * @param votes the states that it has granted, if it has a queue
      * @param hash computed once
      */
-    private record Replica(Pair held, List<Pair> seen, int hash) {
+    private record Replica(Pair held, List<Pair> seen, Set<Integer> votes, int hash) {
 
-        Replica(final Pair held, final List<Pair> seen) {
-            this(held, seen, Integer.rotateLeft((held.hashCode() + 31 * seen.hashCode()) * 0x9E3779B9, 13));
+        Replica(final Pair held, final List<Pair> seen, final Set<Integer> votes) {
+            this(held, seen, votes, Integer.rotateLeft((held.hashCode() + 31 * seen.hashCode() + votes.hashCode()) * 0x9E3779B9, 13));
+        }
+
+        Replica showing(final int client, final Pair pair) {
+            return new Replica(held, with(seen, client, pair), votes);
+        }
+
+        Replica holding(final int promise, final int state) {
+            return new Replica(new Pair(promise, state), seen, votes);
+        }
+
+        Replica votingFor(final int state) {
+            final Set<Integer> more = new HashSet<>(votes);
+            more.add(state);
+            return new Replica(held, seen, Set.copyOf(more));
         }
 
         @Override
@@ -109,7 +129,7 @@ final class AtomicSearchTest {
             return other instanceof final Replica that
                     && hash == that.hash
                     && held.equals(that.held)
-                    && seen.equals(that.seen);
+                    && seen.equals(that.seen) && votes.equals(that.votes);
         }
     }
 
@@ -137,6 +157,8 @@ final class AtomicSearchTest {
     private boolean hasRelease;
     private boolean hasSet;
     private boolean impliesPromise;
+    private boolean hasQueue;
+    private boolean lostAcceptIsAVote;
 
     /** With {@code quorate.search.deep} the get may also write back, which takes some minutes and 2 GB. */
     @Test
@@ -186,6 +208,34 @@ final class AtomicSearchTest {
     void shouldBeLinearizableWhenPreparesAreConditional() {
         assertNull(search(new Role(1, false, 1, 3).updating(), new Role(2, false, 1, 2).updating()));
         assertTrue(outcomes.stream().anyMatch(told -> told.get(0).get(0).number() == 11));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldApplyOnceWhenProposersQueue() {
+        assertNull(search(new Role(1, false, 1, 4).queueing(), new Role(2, false, 1, 2).queueing()));
+        assertTrue(outcomes.stream().anyMatch(told -> told.get(0).get(0).number() == 11));
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("full")
+    void shouldBeLinearizableWhenAReaderGetsRepeatedVotes() {
+        assertNull(searchQueueAndReader());
+        assertTrue(outcomes.stream().anyMatch(told -> told.get(2).get(0).number() == 11));
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("full")
+    void shouldFindAViolationWhenALostAcceptIsRepeatedAsAVote() {
+        lostAcceptIsAVote = true;
+
+        assertNotNull(searchQueueAndReader());
+    }
+
+    private String searchQueueAndReader() {
+        return search(new Role(1, false, 1, 2).queueing(), new Role(2, false, 1, 2).queueing(), new Role(3, true, 1, 1));
     }
 
     @Test
@@ -280,9 +330,10 @@ final class AtomicSearchTest {
 
     /** Returns a violation, or null. */
     private String search(final Role... roles) {
-        final Replica empty = new Replica(new Pair(0, 0), Collections.nCopies(roles.length, Pair.UNSEEN));
+        final Replica empty = new Replica(new Pair(0, 0), Collections.nCopies(roles.length, Pair.UNSEEN), Set.of());
+        hasQueue = Stream.of(roles).anyMatch(Role::queues);
         visit(new World(
-                Stream.of(roles).map(SearchedClient::new).toList(),
+                Stream.of(roles).map(this::start).toList(),
                 Collections.nCopies(roles.length, -1L),
                 Collections.nCopies(REPLICAS, empty),
                 new BitSet()));
@@ -299,6 +350,18 @@ final class AtomicSearchTest {
         } finally {
             System.out.println(visited.size() + " states, " + outcomes.size() + " outcomes");
         }
+    }
+
+    private SearchedClient start(final Role role) {
+        SearchedClient client = new SearchedClient(role);
+        while (role.queues() && client.phase.kind() != ReplicaRequest.QUEUED_PREPARE) {
+            client = client.after(count(client.phase, Collections.nCopies(MAJORITY, Pair.DECLINED)));
+        }
+        return client;
+    }
+
+    private static boolean isPrepare(final Phase phase) {
+        return phase.kind() == ReplicaRequest.PREPARE || phase.kind() == ReplicaRequest.QUEUED_PREPARE;
     }
 
     private void visit(final World world) {
@@ -325,7 +388,10 @@ final class AtomicSearchTest {
         for (int i = 0; i < REPLICAS; i++) {
             final Pair seen = world.replicas().get(i).seen().get(client);
             if (!seen.isWhole() && (asked < MAJORITY || !seen.equals(Pair.UNSEEN))) {
-                step(begun, client, i, phase.kind() == ReplicaRequest.PREPARE || seen.isOfPrepare());
+                step(begun, client, i, isPrepare(phase) || seen.isOfPrepare());
+                if (hasQueue && isPrepare(phase) && seen.equals(Pair.UNSEEN)) {
+                    afterStep(begun, client, i, world.replicas().get(i).showing(client, Pair.DECLINED));
+                }
                 if (isConditional(phase) && seen.equals(Pair.UNSEEN)) {
                     step(begun, client, i, true);
                 }
@@ -345,9 +411,7 @@ final class AtomicSearchTest {
             final int state = isAbove(numberOf(phase), replica.held().state())
                     ? numberOf(phase)
                     : replica.held().state();
-            final Replica stored = new Replica(
-                    new Pair(replica.held().promise(), state),
-                    with(replica.seen(), client, new Pair(-1, numberOf(phase))));
+            final Replica stored = replica.holding(replica.held().promise(), state).showing(client, new Pair(-1, numberOf(phase)));
             step(
                     new World(world.clients(), world.least(), with(world.replicas(), number, stored), world.sent()),
                     client,
@@ -370,25 +434,31 @@ final class AtomicSearchTest {
             final boolean startsOverAsRead = isFirst && isPrepare && isConditional(phase) && record != numberOf(phase);
             if ((record == held || mayArrive) && !startsOverAsRead) {
                 final Replica next = isPromise
-                        ? new Replica(
-                                new Pair(record, replica.held().state()),
-                                with(replica.seen(), client, new Pair(record, seen.state(), isPrepare)))
-                        : new Replica(
-                                new Pair(replica.held().promise(), record),
-                                with(replica.seen(), client, new Pair(seen.promise(), record, isPrepare)));
-                afterStep(
-                        new World(
-                                world.clients(),
-                                world.least(),
-                                sorted(with(world.replicas(), number, next)),
-                                world.sent()),
-                        client);
+                        ? replica.holding(record, replica.held().state()).showing(client, new Pair(record, seen.state(), isPrepare))
+                        : replica.holding(replica.held().promise(), record).showing(client, new Pair(seen.promise(), record, isPrepare));
+                if (hasQueue && !isPrepare && !isFirst) {
+                    vote(world, client, number, next);
+                } else {
+                    afterStep(world, client, number, next);
+                }
             }
         }
     }
 
+    /** Ends a read or an accept on a replica with a queue. */
+    private void vote(final World world, final int client, final int number, final Replica replica) {
+        final Pair seen = replica.seen().get(client);
+        final boolean isOutbid = isAbove(seen.promise(), seen.state());
+        final boolean isVote = world.clients().get(client).phase.kind() == ReplicaRequest.ACCEPT && (!isOutbid || lostAcceptIsAVote);
+        afterStep(world, client, number, isVote ? replica.votingFor(seen.state()) : replica);
+        if (isOutbid && replica.votes().contains(seen.state())) {
+            afterStep(world, client, number, replica.showing(client, new Pair(0, seen.state())));
+        }
+    }
+
     /** A phase ends as soon as it can: a later return only allows more orders, and its next phase can wait anyway. */
-    private void afterStep(final World world, final int client) {
+    private void afterStep(final World before, final int client, final int number, final Replica next) {
+        final World world = new World(before.clients(), before.least(), sorted(with(before.replicas(), number, next)), before.sent());
         final List<Pair> whole = new ArrayList<>(MAJORITY);
         for (final Replica replica : world.replicas()) {
             if (replica.seen().get(client).isWhole()) {
@@ -411,7 +481,7 @@ final class AtomicSearchTest {
                 with(world.clients(), client, after),
                 hasReturned ? with(world.least(), client, -1L) : world.least(),
                 sorted(world.replicas().stream()
-                        .map(one -> new Replica(one.held(), with(one.seen(), client, Pair.UNSEEN)))
+                        .map(one -> one.showing(client, Pair.UNSEEN))
                         .toList()),
                 world.sent());
         if (hasReturned && hasSet) {
@@ -518,6 +588,12 @@ final class AtomicSearchTest {
                     && implied.compareTo(promise) > 0) {
                 reply.setHeld(ReplicaReply.STORED, implied.timestamp(), implied.writerId());
             }
+            if (phase.kind() == ReplicaRequest.QUEUED_PREPARE) {
+                final int marks = replies.get(i).promise() == numberOf(phase) ? TurnFields.PROMISED : 0;
+                reply.setHeld(ReplicaReply.STORED, promise.timestamp(), TurnFields.answer(marks, 0));
+            } else if (isPrepare(phase) && replies.get(i).equals(Pair.DECLINED)) {
+                reply.setHeld(ReplicaReply.STORED, version.timestamp() + 1, TurnFields.TURNED_AWAY);
+            }
             reply.setPrevious(
                     state.state() == null ? ReplicaReply.ABSENT : ReplicaReply.VALUE,
                     state.version().timestamp(),
@@ -543,7 +619,7 @@ final class AtomicSearchTest {
 
     private Phase recordOf(final Phase phase) {
         final Version version = phase.version();
-        if (isConditional(phase)) {
+        if (isConditional(phase) || isPrepare(phase)) {
             return new Phase(ReplicaRequest.PREPARE, Ballots.of(version.timestamp(), version.writerId()), null);
         }
         return releaseBeatsAll && isShortRelease(phase)

@@ -1,5 +1,6 @@
 package io.quorate.quorum.internal;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Ballots;
 import io.quorate.quorum.internal.atomic.Change;
@@ -44,8 +45,13 @@ final class SearchedClient {
      * @param operations what it runs, one after the other
      * @param maxPhases it gives up instead of beginning one more
      * @param meetsSets whether a set may leave it in doubt
+     * @param queues whether it has met a queue already. Its phases count from its first queued prepare
      */
-    record Role(int writerId, List<Change> operations, int maxPhases, boolean meetsSets) {
+    record Role(int writerId, List<Change> operations, int maxPhases, boolean meetsSets, boolean queues) {
+
+        Role(final int writerId, final List<Change> operations, final int maxPhases, final boolean meetsSets) {
+            this(writerId, operations, maxPhases, meetsSets, false);
+        }
 
         Role(final int writerId, final List<Change> operations, final int maxPhases) {
             this(writerId, operations, maxPhases, false);
@@ -67,6 +73,10 @@ final class SearchedClient {
         /** What each of its operations adds: 1 for the first writer, 10 for the second. */
         long delta() {
             return operations.get(0).kind() == Change.Kind.GET ? 0 : deltaOf(writerId);
+        }
+
+        Role queueing() {
+            return new Role(writerId, operations, maxPhases, meetsSets, true);
         }
 
         /** The same operations, with conditional prepares. */
@@ -172,7 +182,9 @@ final class SearchedClient {
         @Override
         public void begin(final Phase next, final long deadlineNs) {
             phase = next;
-            phaseCount = Math.min(phaseCount + 1, role.maxPhases());
+            if (phaseCount > 0 || !role.queues() || next.kind() == ReplicaRequest.QUEUED_PREPARE) {
+                phaseCount = Math.min(phaseCount + 1, role.maxPhases());
+            }
         }
 
         @Override
@@ -216,7 +228,8 @@ final class SearchedClient {
 
         @Override
         public long roundTripNs() {
-            return 1;
+            // Rivals are remembered for some round trips.
+            return role.queues() ? STEP_NS / 10 : 1;
         }
 
         @Override
@@ -254,12 +267,13 @@ final class SearchedClient {
 
         @Override
         public void send(final Phase beside, final long deadlineNs) {
-            throw new AssertionError("there is no queue to withdraw from");
+            // It changes no record, and a searched replica may decline any queued prepare.
+            assertEquals(ReplicaRequest.WITHDRAW, beside.kind());
         }
 
         @Override
         public boolean hasQueue() {
-            return false;
+            return role.queues();
         }
 
         @Override

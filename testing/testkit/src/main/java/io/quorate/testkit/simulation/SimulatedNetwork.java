@@ -18,6 +18,7 @@ final class SimulatedNetwork {
         private int replyCuts;
         private long heldUntilNs;
         private long storesHeldUntilNs;
+        private long distanceNs;
         private boolean carriesHeldRequests = true;
 
         Route(final int client, final int node) {
@@ -108,6 +109,13 @@ final class SimulatedNetwork {
         return routes.get(client * nodeCount + node);
     }
 
+    /** Adds this much to every round trip of a client. */
+    void setDistance(final int client, final long roundTripNs) {
+        for (int node = 0; node < nodeCount; node++) {
+            route(client, node).distanceNs = roundTripNs / 2;
+        }
+    }
+
     /** All routes, grouped by client. */
     List<Route> routes() {
         return Collections.unmodifiableList(routes);
@@ -123,7 +131,7 @@ final class SimulatedNetwork {
         if (link.isCut() || faults.strikes(FaultClass.DROP, link.name)) {
             return 0;
         }
-        long arrivalNs = world.nowNs() + faults.delayNs(link.name);
+        long arrivalNs = world.nowNs() + faults.delayNs(link.name) + link.route.distanceNs;
         if (!faults.isOn(FaultClass.REORDER)) {
             arrivalNs = Math.max(arrivalNs, link.lastArrivalNs + 1);
             link.lastArrivalNs = arrivalNs;
