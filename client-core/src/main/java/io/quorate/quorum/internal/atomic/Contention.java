@@ -22,7 +22,7 @@ final class Contention {
 
     private static final int RESERVE_SHARE = 4;
 
-    private boolean takesTurns;
+    private boolean alternates;
     private double rivals;
     private boolean hasMetRival;
     private long metNs;
@@ -33,7 +33,7 @@ final class Contention {
     private Version seenPromise = Version.NONE;
 
     void clear() {
-        takesTurns = false;
+        alternates = false;
         rivals = 0;
         hasMetRival = false;
         seenPromise = Version.NONE;
@@ -53,16 +53,16 @@ final class Contention {
     }
 
     /** Whether another client has written between the last two rounds. A step without a prepare would likely lose then. */
-    boolean takesTurns() {
-        return takesTurns;
+    boolean alternates() {
+        return alternates;
     }
 
-    void onOthersTurn() {
-        takesTurns = true;
+    void onOthersWrite() {
+        alternates = true;
     }
 
-    void onOwnTurnAgain() {
-        takesTurns = false;
+    void onOwnWriteAgain() {
+        alternates = false;
     }
 
     void onFree() {

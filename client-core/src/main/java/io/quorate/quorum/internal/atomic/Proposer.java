@@ -3,6 +3,7 @@ package io.quorate.quorum.internal.atomic;
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.UnsupportedException;
+import io.quorate.quorum.internal.atomic.ContentionPolicy.Next;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaRequest;
@@ -28,28 +29,21 @@ import org.jspecify.annotations.Nullable;
  * keep their verdicts. Those that are surely not listed are applied to the new base; once that is chosen, their earlier
  * attempts are dead. If the lineage cannot tell, the operation is in doubt, and is never applied again.
  *
- * <p><b>Turns.</b> A client that has met a rival queues its prepare on the replicas; see {@link Turns}.
- *
- * <p><b>Reads between rounds.</b> If it cannot queue, it reads the key before it prepares, and waits while another
- * round is open. Clients that find the key free at the same time all prepare, but later clients wait, so the highest
- * ballot wins. A key therefore changes about every three round trips, however many clients compete. A chosen state that
- * such a read finds also tells the fate of lost attempts, and answers operations that would not change it. A read also
- * comes first where a prepare might create the records of a key that stays absent.
+ * <p><b>Rivals.</b> The {@link ContentionPolicy} says whether a round begins with a read, a prepare, a place in a queue, or a pause. A chosen
+ * state that such a read finds also tells the fate of lost attempts, and answers operations that would not change it. A read also comes first
+ * where a prepare might create the records of a key that stays absent.
  *
  * <p><b>Short paths.</b> Without rivals, that read and the prepare are one phase, with a {@link PrepareCondition}, and an
- * {@link OwnClaim} is released without a prepare. Nor has a {@link ShortSet} one. A client whose round has ended is no rival: the two only take turns.
+ * {@link OwnClaim} is released without a prepare. Nor has a {@link ShortSet} one.
  *
  * <p>Source: D. Rystsov, "CASPaxos: Replicated State Machines without logs", arXiv 1802.07000, 2018.
  */
 public final class Proposer implements KeyMachine {
 
-    private static final int MAX_PER_ROUND = 1_024;
+    static final int MAX_PER_ROUND = 1_024;
 
     /** After a base has been idle for this long, a rejection suggests a stale ballot, not contention. */
     private static final int IDLE_ROUND_TRIPS = 4;
-
-    /** More than a read, a prepare and an accept. */
-    private static final int LEAD_ROUND_TRIPS = 4;
 
     /** How long a prepared round waits for a change that is not ready. Others give it more before they take over. */
     private static final int READY_ROUND_TRIPS = 3;
@@ -59,9 +53,8 @@ public final class Proposer implements KeyMachine {
     /** The attempts that may yet be chosen, and have operations that wait; oldest first. */
     private final List<Attempt> open = new ArrayList<>(2);
 
-    private final Contention contention = new Contention();
     private final Turns turns = new Turns();
-    private final OpenRound otherRound = new OpenRound();
+    private final ContentionPolicy policy = new ContentionPolicy(waiting, turns);
 
     private Stage stage = Stage.Ready.CHOOSING;
 
@@ -75,13 +68,10 @@ public final class Proposer implements KeyMachine {
     /** Why replicas keep an attempt in doubt. It says more than the error of the last phase, which the deadline cuts short. */
     private @Nullable OverloadedException overload;
 
-    private long outbidTimestamp;
     private boolean hasNewGet;
 
     /** No operation that waits has an earlier deadline. */
     private long firstDeadlineNs;
-
-    private Version ownBallot = Version.NONE;
 
     @Override
     public void add(final Proposal proposal) {
@@ -91,14 +81,13 @@ public final class Proposer implements KeyMachine {
         waiting.add(proposal);
         if (proposal.isGet()) {
             // The get's reader has just found an abandoned round or an expired value, so a second read adds nothing.
-            outbid(proposal.outbidTimestamp);
+            policy.outbid(proposal.outbidTimestamp);
             stage = stage instanceof Stage.Active ? stage : Stage.Ready.CLEARED;
             hasNewGet = true;
         } else if (stage instanceof Stage.Queued && proposal.queueing() == Queueing.NEVER) {
             stage = Stage.Ready.CLEARED;
         } else if (stage instanceof Stage.Paused pause
-                && (needsShortBackoff(proposal) || proposal.deadlineNs - pause.untilNs() <= proposal.timeoutNs / 2)) {
-            // A pause that was chosen for other operations must not use up the time of this one.
+&& ContentionPolicy.ends(pause, proposal, lastError != null)) {
             stage = Stage.Ready.CHOOSING;
         }
     }
@@ -136,16 +125,13 @@ public final class Proposer implements KeyMachine {
         } else if (base != null) {
             failOvertaken(base.state().lineage(), base.step(), out);
             accept(base, out);
-        } else if ((open.isEmpty() || stage == Stage.Ready.CLEARED) && canQueue(out)) {
-            queue(out);
-        } else if (stage == Stage.Ready.CLEARED) {
-            prepare(null, out);
-        } else if (contention.isContended(out) || !open.isEmpty()) {
-            read(out);
-        } else if (claim != null && claim.isReleasedBy(waiting.first().change, out)) {
-            release(claim, out);
         } else {
-            beginWithoutRivals(out);
+            switch (policy.choose(stage == Stage.Ready.CLEARED, !open.isEmpty(), out)) {
+                case QUEUE -> queue(out);
+                case PREPARE -> prepare(null, out);
+                case READ -> read(out);
+                case WITHOUT_RIVALS -> beginWithoutRivals(out);
+            }
         }
     }
 
@@ -159,10 +145,10 @@ public final class Proposer implements KeyMachine {
         }
         final boolean isAmidRound = stage == Stage.Ready.CLEARED
                 || !open.isEmpty()
-                || (base != null && base.step().equals(ownBallot));
+                || (base != null && base.step().equals(policy.ballot()));
         return waiting.first().change.kind() == Change.Kind.BLIND
                 && !isAmidRound
-                && !contention.isContended(out)
+                && !policy.isContended(out)
                 && begins(ShortSet.immediate(nextRound(), out), false, out);
     }
 
@@ -184,6 +170,10 @@ public final class Proposer implements KeyMachine {
     }
 
     private void beginWithoutRivals(final KeyEffects out) {
+        if (claim != null && claim.isReleasedBy(waiting.first().change, out)) {
+            release(claim, out);
+            return;
+        }
         int claims = 0;
         boolean creates = false;
         boolean updates = false;
@@ -210,40 +200,17 @@ public final class Proposer implements KeyMachine {
     }
 
     private void prepare(final @Nullable PrepareCondition condition, final KeyEffects out) {
-        ownBallot = out.newBallot(outbidTimestamp);
+        final Version ballot = policy.newBallot(out);
         final List<Proposal> proposals = nextRound();
         final Phase phase = condition == null
-                ? Phase.prepare(ownBallot, Queueing.ofAll(waiting).yields())
-                : Phase.prepare(ownBallot, condition);
+                ? Phase.prepare(ballot, Queueing.ofAll(waiting).yields())
+                : Phase.prepare(ballot, condition);
         begin(phase, new Stage.Preparing(proposals, lastDeadlineNs(proposals), (Stage.Ready) stage), out);
     }
 
-    private boolean canQueue(final KeyEffects out) {
-        return contention.isContended(out)
-                && Queueing.ofAll(waiting) == Queueing.JOINS
-                && lateNs(out) - out.nowNs() > 0
-                && turns.isOpen(out);
-    }
-
-    /** From when a turn comes too late for every change of the next round. */
-    private long lateNs(final KeyEffects out) {
-        long lateNs = out.nowNs();
-        for (final Proposal proposal : nextRound()) {
-            final long ownNs = proposal.deadlineNs - Contention.reserveNs(proposal, out);
-            lateNs = !proposal.isGet() && ownNs - lateNs > 0 ? ownNs : lateNs;
-        }
-        return lateNs;
-    }
-
     private void queue(final KeyEffects out) {
-        outbid(turns.endOfQueue(out));
-        ownBallot = out.newBallot(outbidTimestamp);
         final List<Proposal> proposals = nextRound();
-        final long leaveNs = turns.leaveNs(lateNs(out), !open.isEmpty(), out);
-        begin(
-                turns.join(ownBallot, proposals.get(0).timeoutNs, out),
-                new Stage.Queued(proposals, lastDeadlineNs(proposals), leaveNs),
-                out);
+        begin(policy.join(out), new Stage.Queued(proposals, lastDeadlineNs(proposals), policy.leaveNs(!open.isEmpty(), out)), out);
     }
 
     /** Withdraws unless it waits for its turn, or has it. Others would wait for an accept that never comes. */
@@ -262,15 +229,9 @@ public final class Proposer implements KeyMachine {
     }
 
     private void onTurn(final Stage.Queued ended, final PhaseResult.Answered answered, final KeyEffects out) {
-        outbidTimestamp = answered.outbidTimestamp();
-        if (turns.onAnswer(answered, ownBallot, out)) {
-            contention.onRivals(0, out);
-        }
+        follow(policy.afterQueue(answered, out), out);
         if (answered.isWon()) {
             onPrepared(ended, answered, out);
-        } else if (turns.needsPause(answered)) {
-            contention.onRivals(1, out);
-            pause(out);
         }
     }
 
@@ -382,7 +343,7 @@ public final class Proposer implements KeyMachine {
 
     private void answerFromRead(final Stage.Active ended, final PhaseResult.Answered read, final KeyEffects out) {
         lastError = null;
-        outbid(read.outbidTimestamp());
+        policy.outbid(read.outbidTimestamp());
         final Found chosen = read.isWon() ? Found.of(read, out) : null;
         if (chosen != null) {
             settle(read, chosen, out);
@@ -391,46 +352,16 @@ public final class Proposer implements KeyMachine {
     }
 
     private void onRead(final List<Proposal> asked, final PhaseResult.Answered read, final KeyEffects out) {
-        final boolean isOwn = read.promise().equals(ownBallot);
-        final boolean isSameRival = !isOwn && contention.isSameRival(read.promise());
-        if (isSameRival) {
-            outbidNextBallot(read, out);
-        }
-        final boolean hasRival = !isOwn && contention.isNew(read.promise(), out);
-        if (isIdle()) {
-            return;
-        }
-        if (ShortSet.areAllBlind(asked) && !waiting.contains(asked.get(asked.size() - 1))) {
-            // The read has answered its sets, and came too early for those that wait.
-            return;
-        }
-        // A half-written state under a new ballot is an open round too. Under a ballot that was seen before, its
-        // owner writes without prepares and may never pause, so waiting would not help.
-        if (!isOwn && (read.showsOpenRound() || (hasRival && !read.isWon()))) {
-            otherRound.observe(read, out);
-            if (!otherRound.isAbandoned(mostUrgent().timeoutNs, out)) {
-                contention.onRivals(isSameRival ? 0 : 1, out);
-                stage = Stage.Ready.CLEARED;
-                backOff(out);
-                return;
-            }
-        }
-        if (areAllLate(out)) {
-            pause(out);
+        final boolean isForSets = ShortSet.areAllBlind(asked);
+        // A read that has answered its sets came too early for those that wait.
+        final boolean needsRound = isForSets ? waiting.contains(asked.get(asked.size() - 1)) : !isIdle();
+        final Next next = policy.afterRead(read, needsRound, out);
+        if (next == Next.CLEAR && isForSets) {
+            stage = new Stage.ClearedToSet(asked, read);
         } else {
-            contention.onFree();
-            stage = ShortSet.areAllBlind(asked) ? new Stage.ClearedToSet(asked, read) : Stage.Ready.CLEARED;
+            stage = needsRound ? Stage.Ready.CLEARED : stage;
+            follow(next, out);
         }
-    }
-
-    /** Whether the operations should rather fail as not applied than risk a round against rivals. */
-    private boolean areAllLate(final KeyEffects out) {
-        for (Proposal proposal = waiting.first(); proposal != null; proposal = proposal.next()) {
-            if (!contention.isTooLate(proposal, out)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Every later state is built from a chosen one. So an attempt up to its version is in its lineage, or dead. */
@@ -479,10 +410,8 @@ public final class Proposer implements KeyMachine {
     }
 
     private void onPrepared(final Stage.Active ended, final PhaseResult.Answered found, final KeyEffects out) {
-        if (Ballots.writerOf(found.version()) == Ballots.writerOf(ownBallot)) {
-            contention.onOwnTurnAgain();
-        }
-        base = Base.of(ownBallot, found, out);
+        policy.onPrepared(found);
+        base = Base.of(policy.ballot(), found, out);
         if (base == null) {
             ended.proposals().forEach(proposal -> fail(proposal, KeyEffects.Reason.UNREADABLE, out));
         }
@@ -496,10 +425,8 @@ public final class Proposer implements KeyMachine {
         final boolean expires = chosen.state().expiresAtMs() != AtomicStates.NEVER;
         final boolean isClaim = expires && chosen.state().entry() != null && (claim != null || chosen.hasClaimed());
         claim = isClaim ? new OwnClaim(baseAfter(from, chosen, answered, out)) : null;
-        final boolean mayGoOn =
-                !turns.isShared() && (!contention.takesTurns() || !isIdle() || contention.isContended(out));
         // A state that expires is not kept as a base, because its next step is reserved for its tombstone.
-        if (!expires && mayGoOn && out.isCurrentWriter(chosen.version())) {
+        if (!expires && policy.allowsFurtherStep(out) && out.isCurrentWriter(chosen.version())) {
             base = baseAfter(from, chosen, answered, out);
         }
     }
@@ -521,64 +448,19 @@ public final class Proposer implements KeyMachine {
     }
 
     private void onLost(final Stage.Active ended, final PhaseResult.Answered answered, final KeyEffects out) {
-        outbidTimestamp = answered.outbidTimestamp();
-        if (ended instanceof Stage.Preparing prepare) {
-            onPrepareLost(prepare, answered, out);
-        } else if (ended instanceof Stage.Accepting accept) {
-            onAcceptLost(accept, answered, out);
-        } else if (ended instanceof Stage.Setting) {
-            contention.onRivals(1, out);
-        } else {
-            onOutdated(out);
+        if (ended instanceof Stage.Accepting accept && !accept.from().step().equals(policy.ballot())) {
+            lostStep = LostStep.of(accept.attempt(), answered, out.nowNs());
         }
+        follow(policy.afterLoss(ended, answered, out), out);
     }
 
-    private void onPrepareLost(final Stage.Preparing ended, final PhaseResult.Answered answered, final KeyEffects out) {
-        if (answered.promise().equals(ownBallot)) {
-            // It has lost only to a state. Other clients now wait for this round, so prepare again at once.
-            stage = Stage.Ready.CLEARED;
-        } else if (ended.after() == Stage.Ready.CLEARED) {
-            contention.onRivals(1, out);
-            backOff(out);
-        } else if (answered.showsOpenRound()) {
-            contention.onRivals(1, out);
-        } else {
-            onOutdated(out);
+    private void follow(final Next next, final KeyEffects out) {
+        switch (next) {
+            case CHOOSE -> stage = Stage.Ready.CHOOSING;
+            case CLEAR -> stage = Stage.Ready.CLEARED;
+            case BACK_OFF -> backOff(out);
+            case PAUSE -> pause(out);
         }
-    }
-
-    private void onAcceptLost(final Stage.Accepting ended, final PhaseResult.Answered answered, final KeyEffects out) {
-        final boolean wasFurtherStep = !ended.from().step().equals(ownBallot);
-        if (wasFurtherStep) {
-            contention.onOthersTurn();
-            lostStep = LostStep.of(ended.attempt(), answered, out.nowNs());
-        }
-        if (ended.wasIdle() || (wasFurtherStep && !answered.showsOpenRound())) {
-            onOutdated(out);
-        } else {
-            contention.onRivals(1, out);
-            backOff(out);
-        }
-    }
-
-    /** The ballot was too low, which does not show that another client is at work. */
-    private void onOutdated(final KeyEffects out) {
-        stage = contention.isContended(out) ? Stage.Ready.CHOOSING : Stage.Ready.CLEARED;
-    }
-
-    /**
-     * One rival prepares again and again. If its clock is ahead, its next ballot would always beat one that is just above
-     * its last. The lead is at most the time that its two rounds have taken, so ballots do not run away from the clocks.
-     */
-    private void outbidNextBallot(final PhaseResult.Answered read, final KeyEffects out) {
-        final long next = Ballots.laterBy(read.outbidTimestamp(), LEAD_ROUND_TRIPS * out.roundTripNs());
-        if (read.clocks().allows(next, out.nowNs(), out.wallMs())) {
-            outbid(next);
-        }
-    }
-
-    private void outbid(final long timestamp) {
-        outbidTimestamp = Long.compareUnsigned(timestamp, outbidTimestamp) > 0 ? timestamp : outbidTimestamp;
     }
 
     /**
@@ -586,7 +468,7 @@ public final class Proposer implements KeyMachine {
      */
     private void backOff(final KeyEffects out) {
         returnGets(out);
-        if (!canQueue(out)) {
+        if (!policy.canQueue(out)) {
             pause(out);
         }
     }
@@ -603,7 +485,7 @@ public final class Proposer implements KeyMachine {
 
     /** Operations that are in doubt continue while that may help. The others fail, as plain operations would. */
     private void onFailed(final Stage.Active ended, final PhaseResult.Failed failed, final KeyEffects out) {
-        if (isLastReadAmongRivals(ended, out)) {
+        if (policy.isLastReadAmongRivals(ended, out)) {
             // The read had too little time, so its error would wrongly blame the replicas. The deadline fails the
             // operations instead.
             return;
@@ -628,8 +510,7 @@ public final class Proposer implements KeyMachine {
                 fail(proposal, KeyEffects.Reason.REPLICAS, out);
             }
         }
-        contention.onFailure();
-        pause(out);
+        follow(policy.afterFailure(), out);
     }
 
     /** Forgets an attempt that no replica has stored. */
@@ -657,41 +538,13 @@ public final class Proposer implements KeyMachine {
             return;
         }
         lastError = null;
-        contention.onRivals(0, out);
-        stage = ended.isOrdered() ? Stage.Ready.CLEARED : Stage.Ready.CHOOSING;
-    }
-
-    private boolean isLastReadAmongRivals(final Stage.Active ended, final KeyEffects out) {
-        return ended instanceof Stage.Reading
-                && out.nowNs() - ended.deadlineNs() >= 0
-                && contention.isTooLate(ended.proposals().get(0), out);
+        follow(policy.afterRefusedSet(ended, out), out);
     }
 
     private void pause(final KeyEffects out) {
         if (!isIdle()) {
-            final Proposal urgent = mostUrgent();
-            stage = new Stage.Paused(out.nowNs() + contention.pauseNs(urgent, needsShortBackoff(urgent), out));
+            stage = policy.pause(lastError != null, out);
         }
-    }
-
-    /**
-     * Whether its pauses stay short. A claim that paused for long could miss its rival's whole turn, and then win too. It needs
-     * only a read to learn that it has lost. So does a waiter whose join may have been adopted: it would miss its own turn.
-     */
-    private boolean needsShortBackoff(final Proposal proposal) {
-        final boolean needsItsFate = proposal.change.kind() == Change.Kind.CLAIMING
-                || (proposal.isRepeatable() && !proposal.change.kind().isSet() && !proposal.attempts.isEmpty());
-        return proposal.isUrgent() || (needsItsFate && lastError == null);
-    }
-
-    /** An operation that needs a short backoff, or else the oldest. */
-    private Proposal mostUrgent() {
-        for (Proposal proposal = waiting.first(); proposal != null; proposal = proposal.next()) {
-            if (needsShortBackoff(proposal)) {
-                return proposal;
-            }
-        }
-        return waiting.first();
     }
 
     /** Fails the operations that cannot safely continue on a state. */
@@ -772,14 +625,9 @@ public final class Proposer implements KeyMachine {
     public void clear() {
         endRound();
         open.clear();
-        contention.clear();
-        turns.clear();
-        otherRound.clear();
+        policy.clear();
         base = null;
         claim = null;
-
-        outbidTimestamp = 0;
-        ownBallot = Version.NONE;
     }
 
     private boolean isAwaited(final Attempt attempt) {
@@ -806,9 +654,7 @@ public final class Proposer implements KeyMachine {
     public boolean isWorthKeeping(final KeyEffects out) {
         return base != null
                 || claim != null
-                || turns.isShared()
-                || contention.takesTurns()
-                || contention.isContended(out);
+                || policy.knowsOtherWriters(out);
     }
 
     /** The size of the value that it keeps for its next round, in bytes. */

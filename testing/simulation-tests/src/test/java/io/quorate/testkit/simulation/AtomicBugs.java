@@ -128,8 +128,8 @@ final class AtomicBugs {
                     seed("atomic", 0),
                     in(
                             "Proposer",
-                            "onAcceptLost(accept, answered, out);",
-                            "base = accept.from(); onAcceptLost(accept, answered, out);"),
+                            "follow(policy.afterLoss(",
+                            "base = ended instanceof Stage.Accepting a ? a.from() : base; follow(policy.afterLoss("),
                     in(
                             "Proposer",
                             "lastError = failed.error();",
@@ -223,8 +223,8 @@ final class AtomicBugs {
                     seed("atomicWithoutLoopsAndQueues", 105),
                     in(
                             "Proposer",
-                            "contention.onOthersTurn();",
-                            "if (wasFurtherStep && !answered.showsOpenRound()) { open.clear(); }")),
+                            "lostStep = LostStep.of(",
+                            "if (!answered.showsOpenRound()) { open.clear(); } lostStep = LostStep.of(")),
 
             // Stores.
             bug(
