@@ -102,7 +102,11 @@ final class AtomicSearchTest {
     private record Replica(Pair held, List<Pair> seen, Set<Integer> votes, int hash) {
 
         Replica(final Pair held, final List<Pair> seen, final Set<Integer> votes) {
-            this(held, seen, votes, Integer.rotateLeft((held.hashCode() + 31 * seen.hashCode() + votes.hashCode()) * 0x9E3779B9, 13));
+            this(
+                    held,
+                    seen,
+                    votes,
+                    Integer.rotateLeft((held.hashCode() + 31 * seen.hashCode() + votes.hashCode()) * 0x9E3779B9, 13));
         }
 
         Replica showing(final int client, final Pair pair) {
@@ -129,7 +133,8 @@ final class AtomicSearchTest {
             return other instanceof final Replica that
                     && hash == that.hash
                     && held.equals(that.held)
-                    && seen.equals(that.seen) && votes.equals(that.votes);
+                    && seen.equals(that.seen)
+                    && votes.equals(that.votes);
         }
     }
 
@@ -212,6 +217,7 @@ final class AtomicSearchTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldApplyOnceWhenProposersQueue() {
         assertNull(search(new Role(1, false, 1, 4).queueing(), new Role(2, false, 1, 2).queueing()));
         assertTrue(outcomes.stream().anyMatch(told -> told.get(0).get(0).number() == 11));
@@ -235,7 +241,8 @@ final class AtomicSearchTest {
     }
 
     private String searchQueueAndReader() {
-        return search(new Role(1, false, 1, 2).queueing(), new Role(2, false, 1, 2).queueing(), new Role(3, true, 1, 1));
+        return search(
+                new Role(1, false, 1, 2).queueing(), new Role(2, false, 1, 2).queueing(), new Role(3, true, 1, 1));
     }
 
     @Test
@@ -411,7 +418,8 @@ final class AtomicSearchTest {
             final int state = isAbove(numberOf(phase), replica.held().state())
                     ? numberOf(phase)
                     : replica.held().state();
-            final Replica stored = replica.holding(replica.held().promise(), state).showing(client, new Pair(-1, numberOf(phase)));
+            final Replica stored =
+                    replica.holding(replica.held().promise(), state).showing(client, new Pair(-1, numberOf(phase)));
             step(
                     new World(world.clients(), world.least(), with(world.replicas(), number, stored), world.sent()),
                     client,
@@ -434,8 +442,10 @@ final class AtomicSearchTest {
             final boolean startsOverAsRead = isFirst && isPrepare && isConditional(phase) && record != numberOf(phase);
             if ((record == held || mayArrive) && !startsOverAsRead) {
                 final Replica next = isPromise
-                        ? replica.holding(record, replica.held().state()).showing(client, new Pair(record, seen.state(), isPrepare))
-                        : replica.holding(replica.held().promise(), record).showing(client, new Pair(seen.promise(), record, isPrepare));
+                        ? replica.holding(record, replica.held().state())
+                                .showing(client, new Pair(record, seen.state(), isPrepare))
+                        : replica.holding(replica.held().promise(), record)
+                                .showing(client, new Pair(seen.promise(), record, isPrepare));
                 if (hasQueue && !isPrepare && !isFirst) {
                     vote(world, client, number, next);
                 } else {
@@ -449,7 +459,8 @@ final class AtomicSearchTest {
     private void vote(final World world, final int client, final int number, final Replica replica) {
         final Pair seen = replica.seen().get(client);
         final boolean isOutbid = isAbove(seen.promise(), seen.state());
-        final boolean isVote = world.clients().get(client).phase.kind() == ReplicaRequest.ACCEPT && (!isOutbid || lostAcceptIsAVote);
+        final boolean isVote =
+                world.clients().get(client).phase.kind() == ReplicaRequest.ACCEPT && (!isOutbid || lostAcceptIsAVote);
         afterStep(world, client, number, isVote ? replica.votingFor(seen.state()) : replica);
         if (isOutbid && replica.votes().contains(seen.state())) {
             afterStep(world, client, number, replica.showing(client, new Pair(0, seen.state())));
@@ -458,7 +469,8 @@ final class AtomicSearchTest {
 
     /** A phase ends as soon as it can: a later return only allows more orders, and its next phase can wait anyway. */
     private void afterStep(final World before, final int client, final int number, final Replica next) {
-        final World world = new World(before.clients(), before.least(), sorted(with(before.replicas(), number, next)), before.sent());
+        final World world = new World(
+                before.clients(), before.least(), sorted(with(before.replicas(), number, next)), before.sent());
         final List<Pair> whole = new ArrayList<>(MAJORITY);
         for (final Replica replica : world.replicas()) {
             if (replica.seen().get(client).isWhole()) {

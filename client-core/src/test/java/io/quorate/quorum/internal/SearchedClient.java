@@ -1,6 +1,7 @@
 package io.quorate.quorum.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Ballots;
 import io.quorate.quorum.internal.atomic.Change;
@@ -194,6 +195,11 @@ final class SearchedClient {
         public Version newBallot(final long aboveTimestamp) {
             lastTimestamp = Math.max(lastTimestamp, aboveTimestamp) + 1;
             return Ballots.of(lastTimestamp, (long) role.writerId() << Short.SIZE);
+        }
+
+        @Override
+        public Version newEarlierBallot(final long aboveTimestamp, final long earlierNs) {
+            throw new AssertionError("no operation lacks time");
         }
 
         @Override

@@ -67,6 +67,12 @@ final class KeyQueue {
     /** The highest ballot that has had a turn or an accept. One up to this has nothing to wait for. */
     private Version served = Version.NONE;
 
+    /** The highest ballot whose accept it has stored. */
+    private Version accepted = Version.NONE;
+
+    /** The highest ballot that has had a promise but no turn, or whose turn was followed by another without an accept. */
+    private Version abandoned = Version.NONE;
+
     private long usedNs;
     private long closedUntilNs;
     private boolean hasEnded;
@@ -115,6 +121,7 @@ final class KeyQueue {
                 }
             }
             case OUTSIDER -> {
+                noteAbandoned(request.ballot());
                 close();
                 request.start();
             }
@@ -247,8 +254,11 @@ final class KeyQueue {
     }
 
     /** Call it before the answer leaves, and {@link #proceed} afterwards. */
-    synchronized void onPrepared(final TurnRequest prepare, final boolean isGranted) {
+    synchronized void onPrepared(final TurnRequest prepare, final boolean isGranted, final Version state) {
         if (isGranted) {
+            if (served.compareTo(state) > 0 && !served.equals(prepare.ballot())) {
+                noteAbandoned(served);
+            }
             noteServed(prepare.ballot());
         }
         if (turn == prepare && progress == Progress.PREPARING) {
@@ -262,6 +272,7 @@ final class KeyQueue {
     synchronized void onAccepted(final Version ballot, final boolean isStored) {
         if (isStored) {
             noteServed(ballot);
+            accepted = ballot.compareTo(accepted) > 0 ? ballot : accepted;
         }
         if (turn != null && turn.ballot().compareTo(ballot) <= 0) {
             turn = null;
@@ -270,6 +281,22 @@ final class KeyQueue {
 
     private void noteServed(final Version ballot) {
         served = ballot.compareTo(served) > 0 ? ballot : served;
+    }
+
+    private synchronized void noteAbandoned(final Version ballot) {
+        abandoned = ballot.compareTo(abandoned) > 0 ? ballot : abandoned;
+    }
+
+    /**
+     * Whether every round above this state, up to this promise, has since ended with its accept or is within its turn. Any other may have left
+     * its state on another replica, so a get must see it and settle it.
+     */
+    synchronized boolean hasOnlyLiveRoundsAbove(final Version state, final Version promise) {
+        final boolean isOfTurn = turn != null
+                && !isFree()
+                && promise.compareTo(turn.ballot()) <= 0
+                && (progress != Progress.PREPARING || served.compareTo(accepted) <= 0);
+        return abandoned.compareTo(state) <= 0 && (isOfTurn || promise.compareTo(accepted) <= 0);
     }
 
     private boolean isFree() {

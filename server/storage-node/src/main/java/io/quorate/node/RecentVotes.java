@@ -11,6 +11,7 @@ import org.agrona.collections.Hashing;
  * lose. But a vote stays true: a state is chosen once a majority has held it with no promise above it, whenever that was. The replica therefore
  * repeats its vote to a further accept of that state, and to a read that still finds it. For an accept, that is like a late first answer. A read
  * stays fresh, since any later chosen state shows on one replica of its majority. A vote is repeated only under the same ring epoch and roster, so it passes no fence.
+ * Nor is it repeated below a round that was abandoned: that write could appear after a get has denied it.
  *
  * <p><b>Threads.</b> Thread-safe. To forget a vote is safe, so they may displace each other.
  */

@@ -177,7 +177,7 @@ final class TurnRequest {
                 : Version.NONE;
         if (role == Role.ACCEPT) {
             completeAccept(promise, state);
-        } else if (role == Role.READ && !queue.isClosed()) {
+        } else if (role == Role.READ && !queue.isClosed() && queue.hasOnlyLiveRoundsAbove(state, promise)) {
             // While it is closed, writers need to see the open rounds.
             repeatVote(state);
         } else if (role == Role.WAITER || role == Role.NEWCOMER) {
@@ -192,7 +192,7 @@ final class TurnRequest {
         final boolean isStored = state.compareTo(version) >= 0;
         if (state.equals(version) && promise.compareTo(version) <= 0) {
             queue.votes().add(voteFor(version));
-        } else if (isStored) {
+        } else if (isStored && (!state.equals(version) || queue.hasOnlyLiveRoundsAbove(state, promise))) {
             repeatVote(version);
         }
         queue.onAccepted(ballot, isStored);
@@ -210,7 +210,7 @@ final class TurnRequest {
 
     private void completePrepare(final Version promise, final Version state) {
         final boolean hasPromised = promise.equals(isConditional ? version : ballot);
-        queue.onPrepared(this, hasPromised && Long.compareUnsigned(state.timestamp(), ballot.timestamp()) < 0);
+        queue.onPrepared(this, hasPromised && Long.compareUnsigned(state.timestamp(), ballot.timestamp()) < 0, state);
         if (role == Role.WAITER) {
             mark((hasPromised ? TurnFields.PROMISED : 0) | (queue.hasWaiters() ? TurnFields.SHARED : 0));
             answer.setHeld(
@@ -224,7 +224,7 @@ final class TurnRequest {
         if (role == Role.ACCEPT) {
             queue.onAccepted(ballot, false);
         } else {
-            queue.onPrepared(this, false);
+            queue.onPrepared(this, false, Version.NONE);
         }
         leave();
         answer.fail(fate, code, detail);

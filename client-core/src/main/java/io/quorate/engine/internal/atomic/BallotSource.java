@@ -6,6 +6,8 @@ import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /**
  * Makes a client's ballots, from the clock that also dates its plain writes.
@@ -13,6 +15,12 @@ import io.quorate.version.Version;
  * <p><b>Threads.</b> Confined to the {@link Mailbox}.
  */
 final class BallotSource {
+
+    /** Sets earlier ballots apart from those that the clock has given. */
+    private static final long EARLIER_WRITER = 1L << Short.SIZE;
+
+    /** The timestamps of earlier ballots, as far back as another one could reach. */
+    private final NavigableSet<Long> usedEarlier = new TreeSet<>(Long::compareUnsigned);
 
     private final Env env;
     private final Stamps stamps;
@@ -32,13 +40,26 @@ final class BallotSource {
         return ballotOf(clock.next(wallMs), clock);
     }
 
+    Version nextEarlier(final long aboveTimestamp, final long earlierNs) {
+        final Version present = next(aboveTimestamp);
+        usedEarlier
+                .headSet(Ballots.laterBy(present.timestamp(), -Ballots.LONGEST_SKIP_NS))
+                .clear();
+        long timestamp = Ballots.laterBy(present.timestamp(), -Math.min(earlierNs, Ballots.LONGEST_SKIP_NS));
+        while (!usedEarlier.add(timestamp)) {
+            timestamp++;
+        }
+        return Ballots.of(timestamp, present.writerId() ^ EARLIER_WRITER);
+    }
+
     Version nextPrecise() {
         final HybridLogicalClock clock = stamps.clock();
         return ballotOf(stamps.next(clock), clock);
     }
 
     boolean isCurrentWriter(final Version ballot) {
-        return Ballots.writerOf(ballot) == Ballots.writerOf(ballotOf(0, stamps.clock()));
+        return (Ballots.writerOf(ballot) | EARLIER_WRITER)
+                == (Ballots.writerOf(ballotOf(0, stamps.clock())) | EARLIER_WRITER);
     }
 
     /** From now on, this client's attempts no longer replace its earlier ones in any lineage. */

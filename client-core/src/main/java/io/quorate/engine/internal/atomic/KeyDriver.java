@@ -261,6 +261,11 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     }
 
     @Override
+    public Version newEarlierBallot(final long aboveTimestamp, final long earlierNs) {
+        return drivers.ballots.nextEarlier(aboveTimestamp, earlierNs);
+    }
+
+    @Override
     public Version newPreciseBallot() {
         return drivers.ballots.nextPrecise();
     }

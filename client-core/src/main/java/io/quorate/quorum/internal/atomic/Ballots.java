@@ -16,6 +16,9 @@ public final class Ballots {
     /** A ballot is used for at most this long, which keeps versions close to the wall clock. */
     static final long LIFE_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** How much earlier than its clock a client may date a ballot. So no call waits more than that longer because others skip a queue. */
+    public static final long LONGEST_SKIP_NS = TimeUnit.SECONDS.toNanos(1);
+
     private Ballots() {}
 
     /** Whether another client may still take steps under its ballot, at the time of this client's. It allows as much again for skew. */
@@ -46,7 +49,7 @@ public final class Ballots {
     }
 
     /** Takes the counter of a timestamp as the fraction of its millisecond. */
-    static long laterBy(final long timestamp, final long ns) {
+    public static long laterBy(final long timestamp, final long ns) {
         return timestamp + ns * (HybridLogicalClock.MAX_COUNTER + 1L) / TimeUnit.MILLISECONDS.toNanos(1);
     }
 

@@ -43,6 +43,7 @@ final class ContentionPolicy {
 
     private long outbidTimestamp;
     private Version ballot = Version.NONE;
+    private boolean isEarlier;
 
     /** It only reads {@code waiting}. */
     ContentionPolicy(final Chain<Proposal> waiting, final Turns turns) {
@@ -60,7 +61,7 @@ final class ContentionPolicy {
 
     Start choose(final boolean isCleared, final boolean hasOpenAttempt, final KeyEffects out) {
         if ((!hasOpenAttempt || isCleared) && canQueue(out)) {
-            return Start.QUEUE;
+            return turns.needsRead() ? Start.READ : Start.QUEUE;
         }
         if (isCleared) {
             return Start.PREPARE;
@@ -73,7 +74,10 @@ final class ContentionPolicy {
     }
 
     boolean canQueue(final KeyEffects out) {
-        return isContended(out) && Queueing.ofAll(waiting) == Queueing.JOINS && lateNs(out) - out.nowNs() > 0 && turns.isOpen(out);
+        return isContended(out)
+                && Queueing.ofAll(waiting) == Queueing.JOINS
+                && lateNs(out) - out.nowNs() > 0
+                && turns.isOpen(out);
     }
 
     /** From when a turn comes too late for every change of the next round. */
@@ -86,12 +90,29 @@ final class ContentionPolicy {
         return lateNs;
     }
 
+    /** From when a turn comes too late for the most hurried change that has half its time left. */
+    private long firstLateNs(final KeyEffects out) {
+        long lateNs = lateNs(out);
+        for (final Proposal proposal : waiting.oldest(Proposer.MAX_PER_ROUND)) {
+            final long ownNs = proposal.deadlineNs - Contention.reserveNs(proposal, out);
+            final boolean hasTime = proposal.deadlineNs - out.nowNs() > proposal.timeoutNs / 2;
+            lateNs = !proposal.isGet() && hasTime && ownNs - lateNs < 0 ? ownNs : lateNs;
+        }
+        return lateNs;
+    }
+
     /** That of the last prepare. */
     Version ballot() {
         return ballot;
     }
 
+    /** Whether that ballot may be below those that this client had made before. */
+    boolean isBallotEarlier() {
+        return isEarlier;
+    }
+
     Version newBallot(final KeyEffects out) {
+        isEarlier = false;
         ballot = out.newBallot(outbidTimestamp);
         return ballot;
     }
@@ -100,9 +121,13 @@ final class ContentionPolicy {
         outbidTimestamp = Long.compareUnsigned(timestamp, outbidTimestamp) > 0 ? timestamp : outbidTimestamp;
     }
 
-    Phase join(final KeyEffects out) {
+    Phase join(final long deadlineNs, final KeyEffects out) {
         outbid(turns.endOfQueue(out));
-        return turns.join(newBallot(out), waiting.first().timeoutNs, out);
+        final long timeoutNs = waiting.first().timeoutNs;
+        final long skipNs = turns.skipNs(firstLateNs(out), timeoutNs, out);
+        isEarlier = skipNs > 0;
+        ballot = skipNs == 0 ? out.newBallot(outbidTimestamp) : out.newEarlierBallot(outbidTimestamp, skipNs);
+        return turns.join(ballot, timeoutNs, deadlineNs, out);
     }
 
     long leaveNs(final boolean hasOpenAttempt, final KeyEffects out) {
@@ -120,6 +145,7 @@ final class ContentionPolicy {
 
     /** {@code needsRound} is false if the read has answered all that it was for. */
     Next afterRead(final PhaseResult.Answered read, final boolean needsRound, final KeyEffects out) {
+        turns.onRead(read, out);
         final boolean isOwn = read.promise().equals(ballot);
         final boolean isSameRival = !isOwn && contention.isSameRival(read.promise());
         if (isSameRival) {
@@ -177,7 +203,8 @@ final class ContentionPolicy {
         return ended instanceof Stage.Setting ? withRival(Next.CHOOSE, out) : afterOutdated(out);
     }
 
-    private Next afterLostPrepare(final Stage.Preparing ended, final PhaseResult.Answered answered, final KeyEffects out) {
+    private Next afterLostPrepare(
+            final Stage.Preparing ended, final PhaseResult.Answered answered, final KeyEffects out) {
         if (answered.promise().equals(ballot)) {
             // It has lost only to a state. Other clients now wait for this round, so prepare again at once.
             return Next.CLEAR;
@@ -188,12 +215,15 @@ final class ContentionPolicy {
         return answered.showsOpenRound() ? withRival(Next.CHOOSE, out) : afterOutdated(out);
     }
 
-    private Next afterLostAccept(final Stage.Accepting ended, final PhaseResult.Answered answered, final KeyEffects out) {
+    private Next afterLostAccept(
+            final Stage.Accepting ended, final PhaseResult.Answered answered, final KeyEffects out) {
         final boolean wasFurtherStep = !ended.from().step().equals(ballot);
         if (wasFurtherStep) {
             contention.onOthersWrite();
         }
-        return ended.wasIdle() || (wasFurtherStep && !answered.showsOpenRound()) ? afterOutdated(out) : withRival(Next.BACK_OFF, out);
+        return ended.wasIdle() || (wasFurtherStep && !answered.showsOpenRound())
+                ? afterOutdated(out)
+                : withRival(Next.BACK_OFF, out);
     }
 
     /** The ballot was too low, which does not show that another client is at work. */
@@ -268,5 +298,4 @@ final class ContentionPolicy {
         }
         return waiting.first();
     }
-
 }

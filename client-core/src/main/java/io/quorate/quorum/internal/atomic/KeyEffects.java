@@ -24,6 +24,9 @@ public interface KeyEffects {
     /** Makes a ballot that no client has had, above a timestamp unless that is too far in the future. */
     Version newBallot(long aboveTimestamp);
 
+    /** Makes a ballot that no client has had, so much earlier than {@link #newBallot} would. It has another writer id. */
+    Version newEarlierBallot(long aboveTimestamp, long earlierNs);
+
     /** Makes a ballot from the present microsecond, so that it beats a write of the same millisecond without having seen it. */
     Version newPreciseBallot();
 

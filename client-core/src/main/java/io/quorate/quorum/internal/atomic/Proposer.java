@@ -86,8 +86,7 @@ public final class Proposer implements KeyMachine {
             hasNewGet = true;
         } else if (stage instanceof Stage.Queued && proposal.queueing() == Queueing.NEVER) {
             stage = Stage.Ready.CLEARED;
-        } else if (stage instanceof Stage.Paused pause
-&& ContentionPolicy.ends(pause, proposal, lastError != null)) {
+        } else if (stage instanceof Stage.Paused pause && ContentionPolicy.ends(pause, proposal, lastError != null)) {
             stage = Stage.Ready.CHOOSING;
         }
     }
@@ -116,6 +115,10 @@ public final class Proposer implements KeyMachine {
             return;
         }
         if (base != null && !base.isUsable(MAX_PER_ROUND, out)) {
+            base = null;
+        }
+        if (policy.isBallotEarlier() && Queueing.ofAll(waiting) == Queueing.NEVER) {
+            // A set that is repeated must come above the one in doubt.
             base = null;
         }
         if (base != null && !waiting.first().change.isReady() && out.nowNs() - readyByNs(base, out) < 0) {
@@ -210,7 +213,11 @@ public final class Proposer implements KeyMachine {
 
     private void queue(final KeyEffects out) {
         final List<Proposal> proposals = nextRound();
-        begin(policy.join(out), new Stage.Queued(proposals, lastDeadlineNs(proposals), policy.leaveNs(!open.isEmpty(), out)), out);
+        final long deadlineNs = lastDeadlineNs(proposals);
+        begin(
+                policy.join(deadlineNs, out),
+                new Stage.Queued(proposals, deadlineNs, policy.leaveNs(!open.isEmpty(), out)),
+                out);
     }
 
     /** Withdraws unless it waits for its turn, or has it. Others would wait for an accept that never comes. */
@@ -320,7 +327,7 @@ public final class Proposer implements KeyMachine {
         } else if (result instanceof PhaseResult.Answered answered) {
             lastError = null;
             if (ended instanceof Stage.Preparing) {
-                turns.onUnqueued(answered);
+                turns.onUnqueued(answered, ended.proposals().get(0).timeoutNs);
             } else if (ended instanceof Stage.Accepting accept) {
                 turns.onAccepted(accept, answered.isWon(), out);
             }
@@ -652,9 +659,7 @@ public final class Proposer implements KeyMachine {
 
     /** Whether it knows something that its next round needs: a base, a claim, or that the key has other writers. */
     public boolean isWorthKeeping(final KeyEffects out) {
-        return base != null
-                || claim != null
-                || policy.knowsOtherWriters(out);
+        return base != null || claim != null || policy.knowsOtherWriters(out);
     }
 
     /** The size of the value that it keeps for its next round, in bytes. */

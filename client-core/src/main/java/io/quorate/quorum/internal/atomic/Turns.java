@@ -24,6 +24,9 @@ final class Turns {
     /** A client counts as alone after this many turns without a rival. One that has just lost needs that long to join. */
     private static final int LONE_TURNS = 3;
 
+    /** A call with so much time joins a queue without reading how long that is. */
+    private static final long AMPLE_TIMEOUT_NS = 2 * Ballots.LONGEST_SKIP_NS;
+
     private static final int LOSSES_BEFORE_LEAD = 2;
     private static final int LOSSES_BEFORE_PAUSE = 4;
     private static final int LEAD_ROUND_TRIPS = 2;
@@ -35,6 +38,11 @@ final class Turns {
     private long lastTimestamp;
 
     private @Nullable Clocks lastClocks;
+    private final QueueDelay delay = new QueueDelay();
+
+    /** Whether it has met a queue, and does not know its delay. */
+    private boolean needsRead;
+
     private boolean isLeaving;
     private long losersWaitNs;
 
@@ -50,6 +58,8 @@ final class Turns {
     void clear() {
         place = null;
         lastClocks = null;
+        delay.clear();
+        needsRead = false;
         neededNs = 0;
         losersWaitNs = 0;
         losses = 0;
@@ -94,12 +104,33 @@ final class Turns {
         return lastClocks.allows(next, out.nowNs(), out.wallMs()) ? next : lastTimestamp;
     }
 
-    /** Replicas drop this client's earlier place by themselves. A turn is longer after one that was slow, as for a slow function. */
-    Phase join(final Version ballot, final long timeoutNs, final KeyEffects out) {
+    boolean needsRead() {
+        return needsRead;
+    }
+
+    void onRead(final PhaseResult.Answered read, final KeyEffects out) {
+        needsRead = false;
+        delay.observe(Ballots.max(read.version(), read.promise()), lastTimestamp, out);
+    }
+
+    long skipNs(final long lateNs, final long timeoutNs, final KeyEffects out) {
+        return delay.skipNs(lateNs - out.nowNs(), timeoutNs, losses);
+    }
+
+    /** A turn is longer after one that was slow, as for a slow function. Gets overlook its round while it lasts, so it should not outlast its calls. */
+    Phase join(final Version ballot, final long timeoutNs, final long deadlineNs, final KeyEffects out) {
+        if (place != null && (place.writerId() != ballot.writerId() || place.compareTo(ballot) > 0)) {
+            // Replicas drop only a lower place of the same writer by themselves.
+            withdraw(out);
+        }
         place = ballot;
         isLeaving = false;
         final long usualNs = Math.max(SHORTEST_TURN_NS, TURN_ROUND_TRIPS * out.roundTripNs());
-        return Phase.queuedPrepare(ballot, Math.max(usualNs, Math.min(neededNs, OpenRound.patienceNs(timeoutNs))));
+        final long wantedNs = Math.max(usualNs, Math.min(neededNs, OpenRound.patienceNs(timeoutNs)));
+        // The wire rounds a limit down to milliseconds.
+        final long leastNs = TURN_MARGIN * out.roundTripNs() + TimeUnit.MILLISECONDS.toNanos(1);
+        return Phase.queuedPrepare(
+                ballot, Math.min(wantedNs, Math.max(leastNs, deadlineNs - out.nowNs() - out.roundTripNs())));
     }
 
     boolean hasPlace() {
@@ -138,10 +169,11 @@ final class Turns {
     }
 
     /** Takes the answer to a prepare that has not queued. */
-    void onUnqueued(final PhaseResult.Answered answered) {
+    void onUnqueued(final PhaseResult.Answered answered, final long timeoutNs) {
         turnsUntilAlone = 0;
         if (answered.promise().writerId() == TurnFields.TURNED_AWAY) {
             isClosed = false;
+            needsRead = timeoutNs < AMPLE_TIMEOUT_NS;
             noteEnd(answered);
         }
     }
@@ -149,6 +181,11 @@ final class Turns {
     /** Takes the answer to a queued prepare. Returns whether it shows a rival. */
     boolean onAnswer(final PhaseResult.Answered answered, final Version ballot, final KeyEffects out) {
         noteEnd(answered);
+        needsRead = isLeaving && !answered.isWon();
+        // Only a prepare that was served tells the state.
+        if (!answered.version().equals(Version.NONE)) {
+            delay.observe(Ballots.max(answered.version(), ballot), lastTimestamp, out);
+        }
         final boolean hasRival = !answered.isWon()
                 || (answered.queueMarks() & TurnFields.SHARED) != 0
                 || Ballots.writerOf(answered.version()) != Ballots.writerOf(ballot);

@@ -31,7 +31,7 @@ final class AccidentBugs {
                     in("SyncMachine", "!hasOldRecords || timer.hasWaitedForLoss()", "true")),
             bug(
                     "NEWEST_VERSION_NOT_COPIED",
-                    seed("purgesWithoutQueues", 150),
+                    seed("purgesWithoutQueues", 302),
                     in("ClockResetStep", "case COPY -> records;", "case COPY -> List.of();")),
             bug(
                     "SNAPSHOTS_NOT_NAMED",

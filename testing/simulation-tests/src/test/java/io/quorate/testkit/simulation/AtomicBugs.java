@@ -191,7 +191,7 @@ final class AtomicBugs {
                     in("Pairs", "mayWrite() && grants(replica)", "isConditional || mayWrite() && grants(replica)")),
             bug(
                     "MIXED_ANSWERS_WIN",
-                    seed("atomicWithoutLoopsAndQueues", 1_054),
+                    seed("atomicWithoutLoopsAndQueues", 1_155),
                     in(
                             "Pairs",
                             "isConditional && !isHighestGranted ? 0",

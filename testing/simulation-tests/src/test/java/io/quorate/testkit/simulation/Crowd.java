@@ -116,10 +116,20 @@ final class Crowd {
 
     void repeat(
             final int client, final Change change, final long timeoutNs, final long untilNs, final List<Object> ends) {
+        repeat(client, change, timeoutNs, roundTripNs / 100, untilNs, ends);
+    }
+
+    void repeat(
+            final int client,
+            final Change change,
+            final long timeoutNs,
+            final long pauseNs,
+            final long untilNs,
+            final List<Object> ends) {
         then(call(client, change, timeoutNs), (verdict, error) -> {
             ends.add(error == null ? verdict : error);
             if (world.nowNs() < untilNs) {
-                after(client, roundTripNs / 100, () -> repeat(client, change, timeoutNs, untilNs, ends));
+                after(client, pauseNs, () -> repeat(client, change, timeoutNs, pauseNs, untilNs, ends));
             }
         });
     }

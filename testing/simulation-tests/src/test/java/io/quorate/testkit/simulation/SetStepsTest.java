@@ -119,6 +119,11 @@ final class SetStepsTest implements KeyEffects {
     }
 
     @Override
+    public Version newEarlierBallot(final long aboveTimestamp, final long earlierNs) {
+        throw new AssertionError("sets do not queue");
+    }
+
+    @Override
     public Version newPreciseBallot() {
         return newBallot(0);
     }

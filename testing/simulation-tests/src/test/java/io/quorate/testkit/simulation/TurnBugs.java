@@ -117,6 +117,26 @@ final class TurnBugs {
                     script(TurnsTest.class, "shouldGetLongerTurnsWhenItsAcceptsAreSlow"),
                     in("Turns", "if (isAcceptOfTurn)", "if (false)")),
             bug(
+                    "NO_EARLIER_BALLOT",
+                    script(UnequalRivalsTest.class, "shouldServeBothWhenDistantClientsFillTheQueue"),
+                    in("ContentionPolicy", "skipNs == 0", "true")),
+            bug(
+                    "DELAY_NOT_READ",
+                    script(UnequalRivalsTest.class, "shouldServeACallWhenItsClientHasNotMetTheQueueBefore"),
+                    in("Turns", "needsRead = timeoutNs < AMPLE_TIMEOUT_NS;", "")),
+            bug(
+                    "EXPIRED_TURN_IS_HIDDEN",
+                    script(TurnScriptsTest.class, "shouldShowARoundToGetsWhenItsTurnHasEndedWithoutAnAccept"),
+                    in("KeyQueue", "&& !isFree()", "")),
+            bug(
+                    "NEXT_TURN_HIDES_AN_ABANDONED_ONE",
+                    script(TurnScriptsTest.class, "shouldShowARoundToGetsWhenItsTurnHasEndedWithoutAnAccept"),
+                    in("KeyQueue", "noteAbandoned(served);", "")),
+            bug(
+                    "OUTSIDER_IS_HIDDEN",
+                    script(TurnScriptsTest.class, "shouldShowARoundToGetsWhenItsClientHasNotQueued"),
+                    in("KeyQueue", "noteAbandoned(request.ballot());", "")),
+            bug(
                     "NEVER_ALONE",
                     script(TurnsTest.class, "shouldNeedOnePhasePerChangeWhenTheRivalsHaveLeft"),
                     in("Turns", "turnsUntilAlone - 1", "turnsUntilAlone")));

@@ -240,6 +240,37 @@ final class TurnScriptsTest {
     }
 
     @Test
+    void shouldShowARoundToGetsWhenItsTurnHasEndedWithoutAnAccept() {
+        queue(1);
+        queue(2);
+        final TestRequest writeBack = accept(1).request;
+
+        pass(LIMIT_NS);
+        assertEquals(ballot(2), read().promise());
+        assertEquals(ballot(2), ask(writeBack).promise());
+
+        queue(3);
+        queue(4);
+        assertEquals(ballot(3), read().promise(), "this turn may adopt the abandoned write");
+
+        accept(3);
+        assertEquals(step(3), read().vote());
+    }
+
+    @Test
+    void shouldShowARoundToGetsWhenItsClientHasNotQueued() {
+        queue(1);
+        accept(1);
+        prepare(2, 0);
+        pass(TurnFields.CLOSED_NS / 2);
+        assertTrue(queue(3).has(TurnFields.CLOSED));
+        pass(TurnFields.CLOSED_NS / 2);
+
+        assertTrue(queue(3).isPromised());
+        assertEquals(ballot(3), read().promise());
+    }
+
+    @Test
     void shouldNeedOneSyncWhenATurnFollowsAnother() {
         queue(1);
         final Call next = queue(2);

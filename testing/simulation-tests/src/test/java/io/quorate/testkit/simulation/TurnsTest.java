@@ -183,17 +183,18 @@ final class TurnsTest {
 
     @Test
     void shouldFailAsNotAppliedAndDelayNobodyWhenTheTurnComesTooLate() {
-        final Crowd crowd = new Crowd(40, 1, 0);
-        final Load patient = new Load(crowd, 0, 32, INCREMENT, 1_000);
-        crowd.run(100 * crowd.roundTripNs);
+        final Crowd crowd = new Crowd(80, 1, 0);
+        final Load patient = new Load(crowd, 0, 72, INCREMENT, 600);
+        crowd.run(200 * crowd.roundTripNs);
 
-        final List<Object> ends = crowd.repeat(32, INCREMENT, 20 * crowd.roundTripNs, 800 * crowd.roundTripNs);
+        // So short a call may not skip enough of this queue.
+        final List<Object> ends = crowd.repeat(72, INCREMENT, 6 * crowd.roundTripNs, 200 * crowd.roundTripNs);
 
         assertTrue(ends.stream().anyMatch(QuorumNotMetException.class::isInstance));
         assertEquals(
                 List.of(),
                 ends.stream().filter(InDoubtException.class::isInstance).toList());
-        assertTrue(patient.finish().at(99) < 50, patient::toString);
+        assertTrue(patient.finish().at(99) < 90, patient::toString);
     }
 
     @Test

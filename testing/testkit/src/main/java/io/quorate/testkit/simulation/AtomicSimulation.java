@@ -62,6 +62,7 @@ public final class AtomicSimulation {
     /** Longer than a deleted key keeps its lineage. */
     static final long LEAP_NS = TimeUnit.SECONDS.toNanos(65);
 
+    private static final long FARTHEST_NS = TimeUnit.MILLISECONDS.toNanos(15);
     private static final long FINAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** The first write after a clock was set back may be refused: that is how the client learns of it. */
@@ -102,6 +103,12 @@ public final class AtomicSimulation {
         final SeededRandom releases = world.random("older nodes");
         if (releases.below(ONE_OF_FOUR) == 0) {
             cluster.nodes().stream().filter(node -> releases.below(2) == 0).forEach(SimulatedNode::ignoreConditions);
+        }
+        final SeededRandom distances = world.random("distances");
+        if (distances.below(ONE_OF_FOUR) == 0) {
+            for (int client = 1; client < options.clientCount(); client++) {
+                cluster.network().setDistance(client, distances.below(2) * distances.between(0, FARTHEST_NS));
+            }
         }
         cluster.clients().forEach(client -> clients.add(new AtomicClient(world, client, workload, history)));
     }
