@@ -38,6 +38,8 @@ public final class KeyHistory {
     private static final Pattern FILES =
             Pattern.compile("(run|preload|sweep|search|cleaned|load(\\.[0-9]+-of-[0-9]+)?)\\.json");
 
+    private static final Pattern SHARD = Pattern.compile("shard-[0-9]+");
+
     /** A command that has changed the keys, up to a time. */
     private record Change(Path file, Instant time) {
         boolean isLoad() {
@@ -59,12 +61,24 @@ public final class KeyHistory {
     public KeyHistory(final Path folder, final Function<String, @Nullable Object> options) {
         this.options = options;
         final Path own = folder.toAbsolutePath().normalize();
-        Stream.concat(Stream.of(own), list(own.resolve("..").normalize()).stream())
+        final Path parent = own.resolve("..").normalize();
+        Stream.of(
+                        List.of(own),
+                        list(parent),
+                        isOfShard(own) ? list(parent.resolve("..").normalize()) : List.<Path>of())
+                .flatMap(List::stream)
+                .flatMap(each ->
+                        Stream.concat(Stream.of(each), list(each).stream().filter(KeyHistory::isOfShard)))
                 .distinct()
                 .flatMap(each -> list(each).stream())
                 .filter(file -> FILES.matcher(file.getFileName().toString()).matches() && Files.isRegularFile(file))
                 .forEach(this::read);
         changes.sort(Comparator.comparing(Change::time).reversed());
+    }
+
+    /** With {@code --meet}, the folders of the shards are one level below that of their run. */
+    private static boolean isOfShard(final Path folder) {
+        return SHARD.matcher(String.valueOf(folder.getFileName())).matches();
     }
 
     /** Notes in a folder that the keys of a command with these options are gone. */
