@@ -33,6 +33,15 @@ const loadAt = (sweep, rate) => {
   return (confirming.length > 0 ? confirming : loads).sort((one, other) => p99(other) - p99(one))[0];
 };
 
+/** Most remarks come again with every load, and would push the charts off the screen. Older releases saved no kinds. */
+const remarksOf = (sweep) => {
+  const all = sweep.typedRemarks || (sweep.remarks || []).map((text) => ({kind: text, text}));
+  return [...new Set(all.map((remark) => remark.kind))].flatMap((kind) => {
+    const [first, ...others] = all.filter((remark) => remark.kind === kind).map((remark) => sentence(remark.text));
+    return others.length === 0 ? [first] : [first, folded(others.length + ' more of this kind', el('div', '', ...others))];
+  });
+};
+
 const result = (sweep) => {
   const best = highestPassing(sweep);
   const isClean = !sweep.findings?.length;
@@ -43,7 +52,7 @@ const result = (sweep) => {
   root.append(el('section', 'card verdict ' + (!best || sweep.exitCode === 4 ? 'bad' : sweep.exitCode === 0 && isClean ? 'good' : 'warn'), strip,
     sentence('A ' + sweep.kind + ' of ' + new Map(sweep.config).get('target') + (sweep.reason ? ': ' + sweep.reason : '')
       + '.'),
-    ...(sweep.remarks || []).map((text) => sentence(text)),
+    ...remarksOf(sweep),
     ...(sweep.notChecked || [{what: 'values', why: 'an older release made this'}]).map((gap) => sentence('Not checked: ' + gap.what + ' (' + gap.why + ').'))));
 };
 

@@ -274,6 +274,18 @@ class ReportBrowserIT {
         assertTrue(page.dom().contains("3.10%<"));
     }
 
+    @Test
+    void shouldShowEachKindOfRemarkOnceWhenLoadsRepeatIt() throws Exception {
+        final Path file = sweep("remarks", 1).resolve("sweep.json");
+        Files.writeString(file, Files.readString(file).replace("\"loads\"", """
+        "typedRemarks": [{"kind": "a", "text": "first"}, {"kind": "b", "text": "other"}, {"kind": "a", "text": "again"}], "loads"
+        """));
+        final String shown = opened(file.getParent()).dom().replace(" class=\"sentence\"", "");
+        assertTrue(
+                shown.contains(
+                        "<p>first</p><details><summary>1 more of this kind</summary><div><p>again</p></div></details><p>other</p>"));
+    }
+
     /** Its p99 grows by so many milliseconds with every 1,000 operations per second. */
     private Path sweep(final String name, final int slope) throws IOException {
         final List<String> loads = Stream.of(1, 2, 4, 8)
