@@ -54,19 +54,19 @@ public final class LoadPlan {
         shards = builder.shards;
     }
 
-    private LoadPlan(final LoadPlan other, final Workload workload) {
+    private LoadPlan(final LoadPlan other, final Workload workload, final int cap) {
         this.workload = workload;
         schedule = other.schedule;
         warmupNs = other.warmupNs;
         isCutShort = other.isCutShort;
         durationNs = other.durationNs;
         drainNs = other.drainNs;
-        maxInFlight = other.maxInFlight;
+        maxInFlight = Math.min(cap, other.maxInFlight);
         closed = other.closed;
         operations = other.operations;
         overload = other.overload;
-        pacers = other.pacers;
-        clients = other.clients;
+        pacers = Math.min(cap, other.pacers);
+        clients = Math.min(cap, other.clients);
         waiting = other.waiting;
         shard = other.shard;
         shards = other.shards;
@@ -78,7 +78,12 @@ public final class LoadPlan {
      * @param writeIds how many write ids those have used
      */
     public LoadPlan after(final long writeIds) {
-        return new LoadPlan(this, workload.after(writeIds));
+        return new LoadPlan(this, workload.after(writeIds), maxInFlight);
+    }
+
+    /** {@return the same load with at most so many operations in flight, and so with no more pacers and clients} */
+    public LoadPlan cappedAt(final int cap) {
+        return new LoadPlan(this, workload, cap);
     }
 
     /** How long a trace continues after the warm-up. */

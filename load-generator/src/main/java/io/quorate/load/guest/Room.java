@@ -2,46 +2,85 @@ package io.quorate.load.guest;
 
 import io.quorate.target.ServerSpace;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** The free space of the fullest server. One that does not answer is taken to have stored all that was written meanwhile. Not thread-safe. */
+/** What the readings of the servers leave to one generator. A server that does not answer limits nothing while others do. Not thread-safe. */
 final class Room {
 
-    /** After so long, a silent server is taken to be down, and holds nothing back. */
+    /** After so long, a silent server is taken to be down. */
     static final Duration LONGEST_SILENCE = Duration.ofSeconds(10);
 
-    /** The server is full when the command has written {@code fullAtBytes} in all. */
-    private record Reading(long fullAtBytes, long freeBytes, long atNs) {}
+    private static final int MARGIN_SHARE = 16;
+    private static final long MAX_MARGIN_BYTES = 32 << 20;
+
+    /** The server may be down to its margin when the generator has added {@code fullAtBytes} in all. */
+    record Reading(ServerSpace space, long firstFreeBytes, long stepBytes, long fullAtBytes, long atNs) {}
 
     private final Map<String, Reading> readings = new HashMap<>();
-    private long withoutReadings = Long.MAX_VALUE;
+    private final int generators;
+    private long lastAnswerNs;
 
-    /** Takes a reading, which reflects so many written bytes. */
-    void add(final ServerSpace server, final long writtenBytes, final long nowNs) {
-        final long free = Math.min(server.freeBytes(), Long.MAX_VALUE / 2);
-        readings.put(server.server(), new Reading(writtenBytes + free, free, nowNs));
+    Room(final int generators) {
+        this.generators = generators;
     }
 
-    /** Returns the servers that no longer count. */
-    List<String> dropSilent(final long nowNs) {
-        final List<String> silent = new ArrayList<>();
-        readings.forEach((server, reading) -> {
-            if (nowNs - reading.atNs() > LONGEST_SILENCE.toNanos()) {
-                silent.add(server);
-                withoutReadings = reading.freeBytes();
-            }
-        });
-        silent.forEach(readings::remove);
-        return silent;
+    static long marginOf(final long firstFreeBytes) {
+        return Math.min(firstFreeBytes / MARGIN_SHARE, MAX_MARGIN_BYTES);
     }
 
-    long after(final long writtenBytes) {
+    /** Takes a reading, which reflects at least so many added bytes. Those of one look have the same time. */
+    Reading add(final ServerSpace server, final long addedBytes, final long nowNs) {
+        final long free = server.freeBytes();
+        final Reading last = readings.getOrDefault(server.server(), new Reading(server, free, 0, 0, nowNs));
+        final double left = (free - marginOf(last.firstFreeBytes())) / (server.share() * generators);
+        // Buffers, and writes that have not ended, make a reading too low. So the highest counts.
+        final Reading next = new Reading(
+                server,
+                last.firstFreeBytes(),
+                Math.max(0, last.space().freeBytes() - free),
+                Math.max(last.fullAtBytes(), (long) (addedBytes + left)),
+                nowNs);
+        readings.put(server.server(), next);
+        lastAnswerNs = nowNs;
+        return next;
+    }
+
+    List<String> silent(final long nowNs) {
         return readings.values().stream()
-                .mapToLong(reading -> Math.max(0, reading.fullAtBytes() - writtenBytes))
+                .filter(reading -> nowNs - reading.atNs() > LONGEST_SILENCE.toNanos())
+                .map(reading -> reading.space().server())
+                .toList();
+    }
+
+    /** Of the last look that had an answer. */
+    List<Reading> latest() {
+        return readings.values().stream()
+                .filter(reading -> reading.atNs() == lastAnswerNs)
+                .toList();
+    }
+
+    @Nullable
+    Reading firstToFill(final long nowNs) {
+        return nowNs - lastAnswerNs > LONGEST_SILENCE.toNanos()
+                ? null
+                : latest().stream()
+                        .min(Comparator.comparingLong(Reading::fullAtBytes))
+                        .orElse(null);
+    }
+
+    /** The free space of the fullest server, once the load has added so much since the first look. */
+    long after(final double newBytes) {
+        return latest().stream()
+                .mapToLong(reading ->
+                        Math.min(reading.space().freeBytes(), Math.max(marginOf(reading.firstFreeBytes()), (long)
+                                        (reading.firstFreeBytes()
+                                                - newBytes * reading.space().share())))
+                                / generators)
                 .min()
-                .orElse(withoutReadings);
+                .orElse(Long.MAX_VALUE);
     }
 }

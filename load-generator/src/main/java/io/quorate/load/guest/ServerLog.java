@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the servers have signalled from a command's first look to its last. Not thread-safe. */
 final class ServerLog {
+    private static final String EVICTIONS = "evicted keys";
 
     private record Source(String server, ServerSignal.Kind kind, String what) {}
 
@@ -53,11 +54,28 @@ final class ServerLog {
         return news;
     }
 
+    boolean hasLostBefore(final String server) {
+        return earlierLosses(server).findAny().isPresent();
+    }
+
+    boolean hasEvictedBefore(final String server) {
+        return earlierLosses(server).anyMatch(EVICTIONS::equals);
+    }
+
+    private Stream<String> earlierLosses(final String server) {
+        return courses.entrySet().stream()
+                .filter(each -> each.getKey().server().equals(server)
+                        && each.getKey().kind() == ServerSignal.Kind.LOSS
+                        && each.getValue().before() > 0)
+                .map(each -> each.getKey().what());
+    }
+
     /** Whether the server has lost something, or raised an alarm, since the first look. */
-    boolean isHarmed(final String server) {
+    boolean isHarmed(final String server, final boolean mayEvict) {
         return courses.entrySet().stream()
                 .anyMatch(each -> each.getKey().server().equals(server)
                         && each.getValue().rise() > 0
+                        && !(mayEvict && each.getKey().what().equals(EVICTIONS))
                         && (each.getKey().kind() == ServerSignal.Kind.LOSS
                                 || each.getKey().kind() == ServerSignal.Kind.ALARM));
     }

@@ -1,17 +1,19 @@
 package io.quorate.load.guest;
 
+import io.quorate.load.engine.LoadPlan;
+import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.target.ForwardingTarget;
 import io.quorate.load.verdict.Remark;
 import io.quorate.load.verdict.RemarkKind;
 import io.quorate.load.workload.Footprint;
+import io.quorate.load.workload.OperationSizes;
 import io.quorate.load.workload.Workload;
-import io.quorate.target.ServerSignal;
 import io.quorate.target.ServerSpace;
 import io.quorate.target.ServerState;
 import io.quorate.target.Target;
 import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the servers while a command uses them. It reports what they signal. For those that hold other keys, it also bounds the bytes in
- * flight, and stops the load before they are full, or as soon as they lose anything.
+ * Watches the servers while a command uses them. It reports what they signal. For those that hold other keys, it also sets the in-flight
+ * cap before a load, and stops the load before they are full, or as soon as they lose anything. No measured operation waits for it.
  *
  * <p><b>Threads.</b> Thread-safe. It has a thread of its own.
  */
@@ -41,8 +44,8 @@ public final class ServerWatch implements AutoCloseable {
     /** The member of a result file with each signal before and after the load. */
     public static final String MEMBER = "serverSignals";
 
-    private static final long MAX_MARGIN_BYTES = 32 << 20;
-    private static final int MARGIN_SHARE = 16;
+    /** A growing load asks for a look whenever it has written this part of the room. */
+    private static final int STEP_SHARE = 16;
 
     /** A server's buffers come and go by so much. */
     private static final long NOISE_BYTES = 128 << 10;
@@ -65,44 +68,48 @@ public final class ServerWatch implements AutoCloseable {
     }
 
     /** What a command sends. Each of its {@code generators} gets an equal part of the room. */
-    public record Traffic(Use use, double meanValueBytes, int longestValueBytes, long keysInFlight, int generators) {
+    public record Traffic(Use use, double meanValueBytes, int longestValueBytes, int generators) {
         /** Describes the traffic of a workload. */
-        public Traffic(final Workload workload, final Use use, final int maxInFlight, final int generators) {
-            this(
-                    use,
-                    Footprint.meanValueBytes(workload),
-                    workload.valueSizes().max(),
-                    (long) maxInFlight * Math.max(1, workload.mix().maxKeysAtOnce()),
-                    generators);
+        public Traffic(final Workload workload, final Use use, final int generators) {
+            this(use, Footprint.meanValueBytes(workload), workload.valueSizes().max(), generators);
         }
     }
 
-    private record Mark(long atNs, long writtenBytes) {}
+    private record Mark(long atNs, long addedBytes) {}
 
     private final Supplier<List<ServerState>> reader;
     private final Traffic traffic;
     private final Consumer<String> warn;
     private final List<ServerState> atStart;
     private final ServerLog log = new ServerLog();
-    private final Room room = new Room();
+    private final Room room;
     private final Set<String> silent = new TreeSet<>();
-    private final Map<String, Long> firstFree = new HashMap<>();
-    private final Map<String, Long> lastFree = new HashMap<>();
     private final Set<String> unguarded = new HashSet<>();
-    private final Set<String> evictingCaches = new HashSet<>();
     private final Queue<Mark> marks = new ArrayDeque<>();
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     private final Semaphore wanted = new Semaphore(0);
-    private final @Nullable ByteBudget budget;
+    private final Throttle throttle;
+    private final AtomicLong bytesUntilLook = new AtomicLong();
+
+    /** Of the writes that take new space: those sent that have not failed, those acknowledged, and those that the last look reflects. */
+    private final AtomicLong sentBytes = new AtomicLong();
+
+    private final AtomicLong addedBytes = new AtomicLong();
+    private volatile long seenBytes;
+    private volatile long bufferBytes;
+    private volatile Room.@Nullable Reading firstToFill;
+    private volatile boolean allowsLargeReads;
     private volatile @Nullable Remark problem;
     private volatile long roomBytes = Long.MAX_VALUE;
     private volatile boolean isGuarding;
     private volatile boolean isClosed;
-    private long seenBytes;
+    private double newBytes;
+    private boolean inserts;
+    private long heldBackCount;
     private boolean isUnwatched;
 
     /** What is found after the last look would change a result that has been told. */
-    private boolean isFinished;
+    private volatile boolean isFinished;
 
     private ServerWatch(
             final Supplier<List<ServerState>> reader,
@@ -117,26 +124,16 @@ public final class ServerWatch implements AutoCloseable {
             final ServerSpace space = state.space();
             if (space != null && space.keyCount() == 0) {
                 unguarded.add(state.server());
-            } else if (space != null
-                    && state.signals().stream()
-                            .anyMatch(signal -> signal.kind() == ServerSignal.Kind.LOSS && signal.count() > 0)) {
-                evictingCaches.add(state.server());
             }
         }
         this.isGuarding = guards && ServerState.spaceOf(atStart).size() > unguarded.size();
-
-        this.budget = isGuarding
-                ? new ByteBudget(
-                        new ReplySizes(traffic.meanValueBytes(), traffic.longestValueBytes()),
-                        counts(ServerState.Accounting.DATA_AND_BUFFERS),
-                        traffic.keysInFlight(),
-                        wanted::release)
-                : null;
+        this.room = new Room(traffic.generators());
+        this.throttle = new Throttle(this, traffic, counts(ServerState.Accounting.DATA_AND_BUFFERS));
     }
 
     /** {@return one for a target that nobody else uses} */
     public static ServerWatch none() {
-        return new ServerWatch(List::of, new Traffic(Use.READS, 0, 0, 1, 1), false, line -> {});
+        return new ServerWatch(List::of, new Traffic(Use.READS, 0, 0, 1), false, line -> {});
     }
 
     /** Takes the first look. Unless it {@code guards}, it only reports. */
@@ -158,28 +155,142 @@ public final class ServerWatch implements AutoCloseable {
         return atStart.stream().anyMatch(state -> state.accounting() == accounting);
     }
 
+    /** {@return how many generators share the room} */
+    public int generators() {
+        return traffic.generators();
+    }
+
     /** {@return the servers at the first look} */
     public List<ServerState> atStart() {
         return atStart;
     }
 
-    /** {@return the same client, within the budget of this watch} Everything that a command sends has to go through it. */
+    /** {@return the same client for the work around a load} Its gets and puts block until there is room. */
     public Target bound(final Target client) {
-        final ByteBudget shared = budget;
-        return shared == null || !isGuarding
+        return !isGuarding
                 ? client
                 : new ForwardingTarget(client) {
                     @Override
                     public Call newCall(final Completion completion) {
-                        return new BudgetedCall(shared, client, completion);
+                        return throttle.newCall(client, completion);
                     }
                 };
     }
 
     /** Whether a read that does not fit is sent alone, and stops nothing. That is the only way to learn whose keys a full server holds. */
     public void allowLargeReads(final boolean isAllowed) {
-        if (budget != null) {
-            budget.admitAnyAlone(isAllowed);
+        allowsLargeReads = isAllowed;
+    }
+
+    /** Sets the estimate of the load's new data. Inserts may go beyond it. */
+    public synchronized void expect(final double bytes, final boolean hasInserts) {
+        newBytes = Math.max(0, bytes);
+        inserts = hasInserts;
+    }
+
+    /** {@return whether a server had evicted keys before the first look} */
+    public synchronized boolean hasEvicted(final ServerSpace server) {
+        return log.hasEvictedBefore(server.server());
+    }
+
+    /** {@return whether a server is a cache that evicts as much without the load} A full one may have evicted a few of the load's keys. */
+    public synchronized boolean evictsAnyway(final ServerSpace server) {
+        final boolean wasFull = ServerState.spaceOf(atStart).stream()
+                .anyMatch(first -> first.server().equals(server.server()) && first.freeBytes() <= NOISE_BYTES);
+        return hasEvicted(server) && !inserts && newBytes <= (wasFull ? NOISE_BYTES : 0);
+    }
+
+    /** Sets the cap, once the clients are connected and the keys written. There is a {@link #problem} if not even one operation fits. */
+    public synchronized InFlightCap capOf(final LoadPlan plan, final boolean isPreloaded) {
+        if (!isGuarding) {
+            return InFlightCap.NONE;
+        }
+        look();
+        final OperationSizes sizes =
+                OperationSizes.of(plan.workload(), isPreloaded ? new IntSummaryStatistics() : throttle.found());
+        if (!counts(ServerState.Accounting.DATA_AND_BUFFERS)) {
+            return sizes.writes() ? InFlightCap.of(sizes, false, roomBytes) : InFlightCap.NONE;
+        }
+        final InFlightCap cap = InFlightCap.of(sizes, true, room.after(newBytes));
+        bufferBytes = Math.min(
+                cap.roomBytes() / 2, (long) plan.maxInFlight() * sizes.keysAtOnce() * Costs.buffered(sizes.usual()));
+        admits(InFlightCap.costOf(sizes, sizes.largestOperation() / sizes.keysAtOnce(), true));
+        return cap;
+    }
+
+    /** {@return the same check, which also counts the writes of a load that may grow} */
+    public OperationCheck counting(final OperationCheck check, final Workload workload, final boolean isPreloaded) {
+        // Such a server, etcd, keeps the values that are overwritten.
+        final boolean keepsHistory =
+                ServerState.spaceOf(atStart).stream().anyMatch(server -> server.keyCount() == ServerSpace.UNKNOWN_KEYS);
+        final boolean mayGrow = keepsHistory
+                || !isPreloaded
+                || workload.replay() != null
+                || workload.mix().hasInserts();
+        return isGuarding && mayGrow && workload.mix().writes()
+                ? new WriteCounter(this, keepsHistory ? Integer.MIN_VALUE : workload.keyCount(), check)
+                : check;
+    }
+
+    /** A load sends a write. Takes no lock, since a look holds that while a server is silent. */
+    void onWrite(final long bytes, final boolean takesNewSpace) {
+        final long untilLook = bytesUntilLook.addAndGet(-bytes);
+        if (untilLook < 0 && untilLook + bytes >= 0) {
+            wanted.release();
+        }
+        if (takesNewSpace) {
+            final long needed = sentBytes.addAndGet(bytes) + bufferBytes;
+            final Room.Reading fullest = firstToFill;
+            // This write cannot be held back, so the next one must fit too.
+            if (fullest != null && needed + bytes > fullest.fullAtBytes()) {
+                stopForSpace(fullest, ", which the latest requests may need");
+            }
+        }
+    }
+
+    void onAdded(final long bytes, final boolean hasSucceeded) {
+        if (hasSucceeded) {
+            addedBytes.addAndGet(bytes);
+        } else {
+            sentBytes.addAndGet(-bytes);
+        }
+    }
+
+    /** Keeps a preload from outrunning the looks. It goes on after a look, whether or not a server has answered. */
+    void awaitRoomToAdd(final long bytes) {
+        final long deadlineNs = System.nanoTime() + Throttle.LONGEST_WAIT_NS;
+        heldBackCount += isAhead(bytes) ? 1 : 0;
+        while (isAhead(bytes) && problem == null && deadlineNs - System.nanoTime() > 0) {
+            LockSupport.parkNanos(GAP_NS);
+            look();
+        }
+        onWrite(bytes, false);
+        sentBytes.addAndGet(bytes);
+    }
+
+    private boolean isAhead(final long bytes) {
+        final long unseen = sentBytes.get() - seenBytes;
+        return unseen > 0 && unseen + bytes > Costs.allowedIn(roomBytes);
+    }
+
+    long roomBytes() {
+        return roomBytes;
+    }
+
+    /** Whether an operation fits if it is alone. If not, the load must stop. */
+    boolean admits(final long bytes) {
+        if (bytes <= Math.max(Costs.FREE_BYTES, roomBytes) || allowsLargeReads || traffic.use() == Use.CLEANS_UP) {
+            return true;
+        }
+        synchronized (this) {
+            look();
+            final Optional<Room.Reading> tooFull = room.latest().stream()
+                    .filter(reading -> bytes > reading.space().freeBytes() / traffic.generators()
+                            && !evictsAnyway(reading.space()))
+                    .findFirst();
+            tooFull.ifPresent(reading -> stopForSpace(
+                    reading, String.format(Locale.ROOT, ", and one operation may need %,.1f MB", bytes / MEGABYTE)));
+            return tooFull.isEmpty();
         }
     }
 
@@ -200,19 +311,13 @@ public final class ServerWatch implements AutoCloseable {
         stopped.thenRun(action);
     }
 
-    /** {@return how many operations have had to wait for room so far} */
-    public long heldBackCount() {
-        return budget == null ? 0 : budget.heldBackCount();
-    }
-
-    /** {@return a remark if operations have had to wait since that count was read} */
-    public Optional<Remark> heldBackSince(final long earlierCount) {
-        final long count = heldBackCount() - earlierCount;
-        return count == 0
+    /** {@return a remark if a preload has had to wait for room} Ask on its thread. */
+    public Optional<Remark> heldBack() {
+        return heldBackCount == 0
                 ? Optional.empty()
                 : Optional.of(RemarkKind.HELD_BACK.format(
                         "the load was slowed: %,d requests waited for room on a server with %,.1f MB free, which counts in their times; use fewer in flight, or a server with more room",
-                        count, roomBytes / MEGABYTE));
+                        heldBackCount, roomBytes / MEGABYTE));
     }
 
     /** Makes {@link #problem} reflect all harm so far. */
@@ -274,7 +379,7 @@ public final class ServerWatch implements AutoCloseable {
         }
     }
 
-    /** Each look disturbs the measurement a little, so there are few unless the budget asks. */
+    /** Each look disturbs the measurement a little, so there are few unless the load grows. */
     private void keepLooking() {
         try {
             while (!isClosed) {
@@ -295,32 +400,31 @@ public final class ServerWatch implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        // Both before the question: its answer reflects only what had ended by then.
-        final long stuckBytes = budget == null ? 0 : budget.stuckBytes();
+        // Before the question: its answer reflects only what had ended by then.
         final long nowNs = System.nanoTime();
-        marks.add(new Mark(nowNs, budget == null ? 0 : budget.writtenBytes()));
+        marks.add(new Mark(nowNs, addedBytes.get()));
         final long delayNs = counts(ServerState.Accounting.DELAYED_DATA) ? DELAY_NS : 0;
+        long seen = seenBytes;
         while (!marks.isEmpty() && nowNs - marks.element().atNs() >= delayNs) {
-            seenBytes = marks.remove().writtenBytes();
+            seen = marks.remove().addedBytes();
         }
-        judge(read(), stuckBytes);
+        judge(read(), seen);
     }
 
-    private synchronized void judge(final List<ServerState> states, final long stuckBytes) {
+    private synchronized void judge(final List<ServerState> states, final long seen) {
         states.forEach(this::noteSignals);
-        final List<ServerState> guarded =
-                states.stream().filter(this::isGuarded).toList();
-        guarded.forEach(state -> judgeSpace(state, Objects.requireNonNull(state.space()), stuckBytes));
         final long nowNs = System.nanoTime();
-        ServerState.spaceOf(guarded).forEach(server -> room.add(server, seenBytes, nowNs));
+        states.stream()
+                .filter(this::isGuarded)
+                .forEach(state -> judgeSpace(state, room.add(Objects.requireNonNull(state.space()), seen, nowNs)));
         if (isGuarding) {
-            silent.addAll(room.dropSilent(nowNs));
+            silent.addAll(room.silent(nowNs));
         }
-        roomBytes = isGuarding ? room.after(seenBytes) : Long.MAX_VALUE;
-        if (budget != null) {
-            budget.update(roomBytes / traffic.generators(), seenBytes);
-            budget.drain();
-        }
+        firstToFill = room.firstToFill(nowNs);
+        roomBytes = isGuarding ? room.after(0) : Long.MAX_VALUE;
+        // After the room, or a preload could spend the old room again.
+        seenBytes = seen;
+        bytesUntilLook.set(Math.max(NOISE_BYTES, roomBytes / STEP_SHARE));
     }
 
     private boolean isGuarded(final ServerState state) {
@@ -328,55 +432,50 @@ public final class ServerWatch implements AutoCloseable {
     }
 
     private void noteSignals(final ServerState state) {
-        final List<Remark> news = log.add(state);
-        news.forEach(remark -> warn.accept(remark.text()));
-        // Reads within the budget add nothing to what a cache evicts anyway.
-        if (!news.isEmpty()
-                && isGuarded(state)
-                && log.isHarmed(state.server())
-                && (traffic.use() == Use.WRITES || !evictingCaches.contains(state.server()))) {
+        log.add(state).forEach(remark -> warn.accept(remark.text()));
+        if (isGuarded(state) && isHarmed(state.server(), evictsAnyway(Objects.requireNonNull(state.space())))) {
             stop(RemarkKind.HARM.of("the load was stopped, because " + state.server()
                     + " has lost data or refused writes meanwhile: make it smaller, "
                     + adviceOn(Objects.requireNonNull(state.space()))));
         }
     }
 
-    private void judgeSpace(final ServerState state, final ServerSpace server, final long stuckBytes) {
-        final long free = server.freeBytes();
-        // A new primary has the keys of the old one.
-        final long first = firstFree.computeIfAbsent(server.server(), name -> free);
-        final long last = Objects.requireNonNullElse(lastFree.put(server.server(), free), free);
-        // The next step may be as large as the last one, unless the budget has exact readings to bound it.
+    private boolean isHarmed(final String server, final boolean evictsAnyway) {
+        // Reads within the cap add nothing to what a server loses anyway.
+        return !(traffic.use() == Use.READS && log.hasLostBefore(server)) && log.isHarmed(server, evictsAnyway);
+    }
+
+    private void judgeSpace(final ServerState state, final Room.Reading reading) {
+        final ServerSpace server = reading.space();
+        // The next step may be as large as the last one, unless that may have been buffers.
         final long step =
-                state.accounting() == ServerState.Accounting.DATA_AND_BUFFERS ? NOISE_BYTES : Math.max(0, last - free);
-        final boolean hasGrown = first - free > NOISE_BYTES || server.keyCount() == ServerSpace.UNKNOWN_KEYS;
-        final boolean isStuck = stuckBytes > free / traffic.generators();
-        if (problem == null
-                && (isStuck
-                        || (traffic.use() == Use.WRITES
-                                && hasGrown
-                                && free <= Math.min(first / MARGIN_SHARE, MAX_MARGIN_BYTES) + step))) {
+                state.accounting() == ServerState.Accounting.DATA_AND_BUFFERS ? NOISE_BYTES : reading.stepBytes();
+        final boolean hasGrown = reading.firstFreeBytes() - server.freeBytes() > NOISE_BYTES
+                || server.keyCount() == ServerSpace.UNKNOWN_KEYS;
+        if (traffic.use() == Use.WRITES
+                && hasGrown
+                && !evictsAnyway(server)
+                && server.freeBytes() <= Room.marginOf(reading.firstFreeBytes()) + step) {
+            stopForSpace(reading, "");
+        }
+    }
+
+    private void stopForSpace(final Room.Reading reading, final String need) {
+        if (problem == null) {
             stop(RemarkKind.NO_SPACE.format(
                     "the load was stopped, because %s had only %,.1f of %,.1f MB left%s: make it smaller, %s",
-                    server.server(),
-                    free / MEGABYTE,
-                    first / MEGABYTE,
-                    isStuck
-                            ? String.format(Locale.ROOT, ", and one operation may need %,.1f MB", stuckBytes / MEGABYTE)
-                            : "",
-                    adviceOn(server)));
+                    reading.space().server(),
+                    reading.space().freeBytes() / MEGABYTE,
+                    reading.firstFreeBytes() / MEGABYTE,
+                    need,
+                    adviceOn(reading.space())));
         }
     }
 
     private void stop(final Remark why) {
-        if (traffic.use() == Use.CLEANS_UP || isFinished) {
-            Objects.requireNonNull(budget).admitAnyAlone(true);
-            return;
-        }
-        problem = why;
-        stopped.complete(true);
-        if (budget != null) {
-            budget.stop();
+        if (traffic.use() != Use.CLEANS_UP && !isFinished) {
+            problem = why;
+            stopped.complete(true);
         }
     }
 
@@ -384,8 +483,5 @@ public final class ServerWatch implements AutoCloseable {
     public void close() {
         isClosed = true;
         wanted.release();
-        if (budget != null) {
-            budget.stop();
-        }
     }
 }

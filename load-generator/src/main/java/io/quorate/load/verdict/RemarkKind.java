@@ -37,7 +37,7 @@ public enum RemarkKind {
     OUTAGE(null),
     /** Of a single node. */
     NODE_TROUBLE(null),
-    /** Operations waited for room on a server. */
+    /** A server had too little room for what the load wanted in flight. */
     HELD_BACK(Trouble.HELD_BACK),
     /** Stopped in time. */
     NO_SPACE(Trouble.NO_SPACE),

@@ -154,6 +154,11 @@ public final class Mix {
         return includes(OperationType.MGET) ? mgetKeys : 1;
     }
 
+    /** {@return whether any operation changes something} */
+    public boolean writes() {
+        return included().stream().anyMatch(type -> type != OperationType.GET && type != OperationType.MGET);
+    }
+
     /** {@return whether some operations insert keys} */
     public boolean hasInserts() {
         return insertWeight > 0;

@@ -264,7 +264,7 @@ public final class Workload {
                 : Objects.requireNonNull(replay).otherSizes().of(Draws.bits(mixedSeed, draw, Draws.SIZE));
     }
 
-    private int valueLength(final long draw, final OperationType type) {
+    int valueLength(final long draw, final OperationType type) {
         final boolean writes = type == OperationType.PUT || type == OperationType.RMW;
         return writes ? valueSizes.of(Draws.bits(mixedSeed, draw, Draws.SIZE)) : 0;
     }

@@ -8,16 +8,21 @@ import org.junit.jupiter.api.Test;
 
 final class RoomTest {
     @Test
-    void shouldGrantNoRoomTwiceWhenTheFullestServerIsSilent() {
-        final Room room = new Room();
+    void shouldCountOnlyTheOthersWhenTheFullestServerIsSilent() {
+        final Room room = new Room(1);
         room.add(new ServerSpace("tight", 1_000, 1, 1), 0, 0);
-        room.add(new ServerSpace("wide", 9_000, 1, 1), 600, 1);
+        final Room.Reading wide = room.add(new ServerSpace("wide", 9_000, 1, 1), 600, 1);
 
-        assertEquals(List.of(), room.dropSilent(1));
-        assertEquals(400, room.after(600));
-        assertEquals(0, room.after(1_600));
+        assertEquals(9_000, room.after(0));
+        assertEquals(wide, room.firstToFill(1));
+        assertEquals(List.of(), room.silent(1));
+        assertEquals(List.of("tight"), room.silent(Room.LONGEST_SILENCE.toNanos() + 1));
+    }
 
-        assertEquals(List.of("tight"), room.dropSilent(Room.LONGEST_SILENCE.toNanos() + 1));
-        assertEquals(8_000, room.after(1_600));
+    @Test
+    void shouldCountNoWriteTwiceWhenAReadingShowsItEarly() {
+        final Room room = new Room(2);
+        assertEquals(750, room.add(new ServerSpace("a", 1_600, 1, 1), 0, 0).fullAtBytes());
+        assertEquals(750, room.add(new ServerSpace("a", 1_000, 1, 1), 0, 1).fullAtBytes());
     }
 }

@@ -169,7 +169,7 @@ public final class LoadChecks {
         for (final ExpiringCheck each : expiring) {
             all = each.beside(all);
         }
-        return counters == null ? all : counters.counters().beside(all);
+        return session.watched(counters == null ? all : counters.counters().beside(all), plan.workload());
     }
 
     /** Sets the time from which violations are dated. */

@@ -1,7 +1,9 @@
 package io.quorate.load.cli.judge;
 
+import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.LoadProgress;
-import io.quorate.load.guest.ServerWatch;
+import io.quorate.load.engine.LoadResult;
+import io.quorate.load.guest.InFlightCap;
 import io.quorate.load.health.BusiestThread;
 import io.quorate.load.health.HealthSummary;
 import io.quorate.load.record.RunRecorder;
@@ -17,23 +19,22 @@ import java.util.List;
 
 /** Follows one load, be it a run or a step of a sweep or search, and says what there is to remark on it. <b>Threads.</b> One. */
 public final class LoadRemarks {
-    private final ServerWatch servers;
+    private final LoadPlan asked;
+    private final InFlightCap cap;
     private final boolean keepsValues;
     private BusiestThread busiest = new BusiestThread();
-    private long heldBackBefore;
 
     /** A target that does not keep values is expected to find none. */
-    public LoadRemarks(final ServerWatch servers, final boolean keepsValues) {
-        this.servers = servers;
+    public LoadRemarks(final LoadPlan asked, final InFlightCap cap, final boolean keepsValues) {
+        this.asked = asked;
+        this.cap = cap;
         this.keepsValues = keepsValues;
-        this.heldBackBefore = servers.heldBackCount();
     }
 
     /** Call it once a second. The warm-up does not count. */
     public void second(final LoadProgress now) {
         if (now.phase() == LoadProgress.Phase.WARMUP) {
             busiest = new BusiestThread();
-            heldBackBefore = servers.heldBackCount();
         } else {
             busiest.sample();
         }
@@ -45,7 +46,12 @@ public final class LoadRemarks {
         final List<Remark> remarks =
                 new ArrayList<>(RemarkKind.STILL_WARMING.ofEach(WarmUpSigns.lines(warmth.signs())));
         remarks.addAll(OperationNotes.of(summary, recorder, keepsValues));
-        servers.heldBackSince(heldBackBefore).ifPresent(remarks::add);
+        final LoadResult result = summary.result();
+        final boolean hasShed = !result.interrupted() && result.sent() + result.overdue() < result.offered();
+        if (cap.operations() < asked.maxInFlight()
+                && (asked.closed() || asked.clients() > cap.operations() || result.blockedNs() > 0 || hasShed)) {
+            remarks.add(cap.remarkOn(asked));
+        }
         final HealthSummary health = summary.health();
         if (summary.plan().closed() && health != null) {
             busiest.limit(health).map(RemarkKind.BUSY_GENERATOR::of).ifPresent(remarks::add);

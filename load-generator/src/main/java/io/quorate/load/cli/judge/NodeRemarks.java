@@ -13,7 +13,6 @@ import io.quorate.load.target.ReplicaView;
 import io.quorate.load.verdict.Remark;
 import io.quorate.load.verdict.RemarkKind;
 import io.quorate.target.NodeReporter;
-import io.quorate.target.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -28,11 +27,11 @@ public final class NodeRemarks {
     public NodeRemarks(final LoadSession session, final RunEvents events) {
         this.replicas = session.replicas();
         this.nodes = events.nodes();
-        for (final Target client : session.clients()) {
+        session.forEachClient(client -> {
             if (client instanceof NodeReporter reporter) {
                 reporter.reportTo(nodes);
             }
-        }
+        });
     }
 
     /** {@return the nodes' times} */

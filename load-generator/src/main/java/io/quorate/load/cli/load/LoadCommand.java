@@ -198,11 +198,7 @@ public final class LoadCommand implements Callable<Integer> {
                         () -> opener.open(name, workload), "interrupted before the first key was written");
                 ServerWatch space = ServerWatch.start(
                         opened,
-                        new ServerWatch.Traffic(
-                                workload,
-                                ServerWatch.Use.WRITES,
-                                Math.max(maxInFlight, KeyReader.CONCURRENCY),
-                                shard.of()),
+                        new ServerWatch.Traffic(workload, ServerWatch.Use.WRITES, shard.of()),
                         !keySpace.mayOverflow(),
                         progress::say)) {
             final Target connected = space.bound(opened);
@@ -214,16 +210,15 @@ public final class LoadCommand implements Callable<Integer> {
 
             final LoadedValues judge = new LoadedValues(workload, state.writtenBelow());
             if (!state.isComplete() && !keySpace.mayOverflow()) {
-                new SpaceGuard(opened, space, longestNs(), interruption::isRequested).check(workload, true, 0);
+                new SpaceGuard(opened, space, longestNs(), interruption::isRequested).check(workload, true, 0, 1);
             }
-            final long heldBack = space.heldBackCount();
             final int ofReadBack;
             final boolean hasHarmed;
             try {
                 write(space.bound(opened), workload, keys, state, interruption, space);
                 ofReadBack = readBack(space.bound(opened), workload, judge, keys, state, interruption);
             } finally {
-                hasHarmed = printRemarks(space, heldBack);
+                hasHarmed = printRemarks(space);
             }
             final int exitCode = hasHarmed && ofReadBack == ExitCode.OK ? ExitCode.FAILED : ofReadBack;
             println("seed: " + keySpace.seed());
@@ -236,9 +231,9 @@ public final class LoadCommand implements Callable<Integer> {
     }
 
     /** Returns whether a server has lost anything. A stop for lack of space is told as the command's error. */
-    private boolean printRemarks(final ServerWatch space, final long heldBackBefore) {
+    private boolean printRemarks(final ServerWatch space) {
         final List<Remark> ofServers = space.finish();
-        Stream.concat(space.heldBackSince(heldBackBefore).stream(), ofServers.stream())
+        Stream.concat(space.heldBack().stream(), ofServers.stream())
                 .map(Remark::text)
                 .filter(line -> !line.equals(space.problem()))
                 .forEach(this::println);

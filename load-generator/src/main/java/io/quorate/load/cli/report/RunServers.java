@@ -92,7 +92,7 @@ final class RunServers {
     ServerWatch watch(final Target opened, final int longestValue) {
         return ServerWatch.start(
                 opened,
-                new ServerWatch.Traffic(ServerWatch.Use.CLEANS_UP, 0, longestValue, KeyReader.CONCURRENCY, 1),
+                new ServerWatch.Traffic(ServerWatch.Use.CLEANS_UP, 0, longestValue, 1),
                 true,
                 spec.commandLine().getErr()::println);
     }

@@ -86,7 +86,7 @@ final class Run {
 
     private final CommandSpec spec;
     private final LoadTestOptions options;
-    private final LoadPlan plan;
+    private final LoadPlan asked;
     private final CheckOptions checkOptions;
     private final SideOptions side;
     private final List<TimedCommand> commands;
@@ -101,6 +101,7 @@ final class Run {
     private final RunRecorder recorder = new RunRecorder();
     private final RunEvents events = new RunEvents();
     private final List<Remark> remarks = new ArrayList<>();
+    private LoadPlan plan;
     private @Nullable LiveMetrics metrics;
     private boolean isMeasuring;
     private int judgement = ExitCode.OK;
@@ -122,6 +123,7 @@ final class Run {
             final Map<String, Object> config) {
         this.spec = spec;
         this.options = options;
+        this.asked = plan;
         this.plan = plan;
         this.checkOptions = checkOptions;
         this.side = side;
@@ -186,6 +188,7 @@ final class Run {
                             && plan.workload().mix().hasPlainKeys()
                     ? session.preload(plan.workload(), plan.shard(), plan.shards())
                     : null;
+            plan = session.fit(asked);
             final int exitCode =
                     load(folder, session, nodes, new LoadChecks.Start(values, loadRunNumber, preload, earlier));
             final PrintWriter stdout = spec.commandLine().getOut();
@@ -322,10 +325,10 @@ final class Run {
             report.alsoRecords(feed);
             report.generator(feed::columns);
             final ConflictCount conflicts = new ConflictCount(session);
-            final LoadRemarks ofLoad = new LoadRemarks(session.watch(), session.keepsValues());
+            final LoadRemarks ofLoad = new LoadRemarks(asked, session.cap(), session.keepsValues());
             final LoadEngine engine = new LoadEngine(
                     warmed == null ? plan : plan.after(warmed.writeIds()),
-                    session.senders(),
+                    session.clients(),
                     checks.ofOperations(),
                     recorder,
                     SystemNanoClock.INSTANCE);
@@ -409,7 +412,7 @@ final class Run {
             remarks.add(RemarkKind.CUT_SHORT.of("--duration=" + config.get("duration") + " ended the load before --ops="
                     + plan.operations() + " were reached: raise it, or leave it out"));
         }
-        if (plan.clients() > 1) {
+        if (asked.clients() > 1) {
             report.section(ClientShares.MEMBER, ending.clients().members());
         }
         final ReplicaView replicas = session.replicas();

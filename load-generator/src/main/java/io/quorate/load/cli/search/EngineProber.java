@@ -85,17 +85,18 @@ final class EngineProber implements Prober {
 
     EngineProber(
             final LoadSession session,
-            final LoadPlan first,
+            final Workload workload,
+            final int maxInFlight,
             final LoadChecks checks,
             final Planner planner,
             final @Nullable Warmed warmed) {
         this.session = session;
-        this.clients = session.senders().stream().map(CountingTarget::new).toList();
+        this.clients = session.clients().stream().map(CountingTarget::new).toList();
         this.usedClients = clients.size();
         this.check = checks.ofOperations();
         this.planner = planner;
-        this.workload = first.workload();
-        this.maxInFlight = first.maxInFlight();
+        this.workload = workload;
+        this.maxInFlight = maxInFlight;
         this.warmed = warmed;
         checks.loadBegins(startNs);
     }
@@ -151,10 +152,11 @@ final class EngineProber implements Prober {
                 .clients(usedClients);
     }
 
-    private ProbeResult run(final LoadPlan plan, final EarlyStop stop, final Consumer<List<Remark>> onRemarks) {
+    private ProbeResult run(final LoadPlan asked, final EarlyStop stop, final Consumer<List<Remark>> onRemarks) {
+        final LoadPlan plan = asked.cappedAt(session.cap().operations());
         final RunRecorder recorder = new RunRecorder();
         final WarmthWatch warmth = new WarmthWatch(plan, session::compilingNs);
-        final LoadRemarks ofLoad = new LoadRemarks(session.watch(), session.keepsValues());
+        final LoadRemarks ofLoad = new LoadRemarks(asked, session.cap(), session.keepsValues());
         final ConflictCount conflicts = new ConflictCount(session);
         try (GeneratorHealth health = GeneratorHealth.start()) {
             final LoadEngine engine = new LoadEngine(plan, clients, check, recorder, clock);

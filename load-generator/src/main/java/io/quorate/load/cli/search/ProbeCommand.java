@@ -185,16 +185,21 @@ abstract class ProbeCommand implements Callable<Integer> {
                             && planned.mix().hasPlainKeys()
                     ? session.preload(planned, 0, 1)
                     : null;
-            final LoadPlan first = plan(planned, 0, firstRate(), Warming.LIMIT, maxInFlight())
+            final LoadPlan first = session.fit(plan(planned, 0, firstRate(), Warming.LIMIT, maxInFlight())
                     .closed(!closedLoops().isEmpty())
-                    .build();
+                    .build());
             final LoadChecks checks = new LoadChecks(session, first, mode, followedKeys(planned), events, violations);
             checks.begin(
                     new LoadChecks.Start(
                             values, Workload.loadRunNumber(options.workload().seed()), preload, earlier),
                     List.of());
             final EngineProber prober = new EngineProber(
-                    session, first, checks, this::plan, session.warm(first, checks.ofOperations(), Warming.LIMIT));
+                    session,
+                    planned,
+                    maxInFlight(),
+                    checks,
+                    this::plan,
+                    session.warm(first, checks.ofOperations(), Warming.LIMIT));
             session.onStop(prober::stop);
             nodes.startMeasuring(0);
             return probe(

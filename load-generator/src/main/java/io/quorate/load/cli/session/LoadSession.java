@@ -13,6 +13,7 @@ import io.quorate.load.counter.Counters;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.engine.Preload;
+import io.quorate.load.guest.InFlightCap;
 import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.report.TargetText;
 import io.quorate.load.target.QuorateTarget;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -59,10 +61,11 @@ public final class LoadSession implements AutoCloseable {
     private final OpenClients clients;
     private final Target target;
     private final Compilers compilers;
-    private final int maxInFlight;
+    private InFlightCap cap = InFlightCap.NONE;
+    private boolean hasPreloaded;
     private ServerWatch space = ServerWatch.none();
 
-    /** Opens the target. */
+    /** Opens the target with one client. {@link #guard} connects the others. */
     public LoadSession(
             final CommandSpec spec,
             final LoadTestOptions options,
@@ -72,8 +75,6 @@ public final class LoadSession implements AutoCloseable {
             final TargetEvents events)
             throws InterruptedException {
         this.spec = spec;
-        this.maxInFlight = Math.max(maxInFlight, KeyReader.CONCURRENCY);
-
         this.name = options.target().text();
         this.kind = options.target().kind();
         this.isWarmupAuto = options.load().isWarmupAuto();
@@ -101,9 +102,29 @@ public final class LoadSession implements AutoCloseable {
         return clients.all();
     }
 
-    /** {@return the same clients, as a load has to use them} */
-    public List<Target> senders() {
-        return clients().stream().map(space::bound).toList();
+    /** Runs an action for each client, now or as soon as it is connected. */
+    public void forEachClient(final Consumer<Target> action) {
+        clients.forEach(action);
+    }
+
+    /** Sets the in-flight cap for the largest load, after any preload, and returns that load within it. Fails with {@link CommandFailure}. */
+    public LoadPlan fit(final LoadPlan asked) {
+        cap = space.capOf(asked, hasPreloaded);
+        requireSpace();
+        if (cap.operations() < asked.maxInFlight()) {
+            output.say(cap.describe(asked));
+        }
+        return asked.cappedAt(cap.operations());
+    }
+
+    /** {@return the cap that {@link #fit} has set} */
+    public InFlightCap cap() {
+        return cap;
+    }
+
+    /** {@return the same check, as a load has to use it} */
+    public OperationCheck watched(final OperationCheck check, final Workload workload) {
+        return space.counting(check, workload, hasPreloaded);
     }
 
     /** {@return the target, by its first client} */
@@ -170,7 +191,8 @@ public final class LoadSession implements AutoCloseable {
     }
 
     /**
-     * Comes before the first write: see {@link WriteGuard} and {@link SpaceGuard}. Fails with {@link CommandFailure}.
+     * Comes before the first write: see {@link WriteGuard} and {@link SpaceGuard}. It connects the other clients if they fit.
+     * Fails with {@link CommandFailure}.
      *
      * @return what other runs had written; null if it has not looked
      */
@@ -183,6 +205,7 @@ public final class LoadSession implements AutoCloseable {
             throws InterruptedException {
         final long timeoutNs = client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS;
         if (!isLasting) {
+            clients.connectAll(interruption::isRequested);
             return null;
         }
         space = ServerWatch.start(
@@ -190,15 +213,15 @@ public final class LoadSession implements AutoCloseable {
                 new ServerWatch.Traffic(
                         workload,
                         SpaceGuard.writes(workload, isPreloaded) ? ServerWatch.Use.WRITES : ServerWatch.Use.READS,
-                        maxInFlight,
                         shards),
                 mustFit,
                 output::say);
         if (mustFit) {
             new SpaceGuard(target, space, timeoutNs, interruption::isRequested)
-                    .check(workload, isPreloaded, operations);
+                    .check(workload, isPreloaded, operations, clients.count());
             requireSpace();
         }
+        clients.connectAll(interruption::isRequested);
         final WriteGuard guard =
                 new WriteGuard(space.bound(target), timeoutNs, interruption::isRequested, shard, shards);
         try {
@@ -240,6 +263,7 @@ public final class LoadSession implements AutoCloseable {
         if (preload.hidden() > 0) {
             output.say(hidden(preload));
         }
+        hasPreloaded = true;
         return preload;
     }
 
@@ -310,7 +334,7 @@ public final class LoadSession implements AutoCloseable {
         }
         output.say("warming until speed and JIT compilation are steady, for at most "
                 + TimeUnit.NANOSECONDS.toSeconds(warming.plan().totalNs()) + " s");
-        final Warmed warmed = warming.run(senders(), check, compilers::busyNs, this::onStop);
+        final Warmed warmed = warming.run(clients(), check, compilers::busyNs, this::onStop);
         requireSpace();
         if (interruption.isRequested()) {
             throw new CommandFailure(ExitCode.INTERRUPTED, INTERRUPTED_EARLY);

@@ -6,42 +6,52 @@ import io.quorate.target.Target;
 import io.quorate.target.TargetException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The connected clients of one target. The first owns what was started for them, and does all work beside the load. */
 final class OpenClients implements AutoCloseable {
     private final List<Target> all = new ArrayList<>();
+    private final int count;
+    private final Supplier<Target> another;
+    private Consumer<Target> onConnected = client -> {};
 
-    private OpenClients(final Target first) {
+    OpenClients(final Target first, final int count, final Supplier<Target> another) {
+        this.count = count;
+        this.another = another;
         all.add(first);
     }
 
-    /** Connects more clients until there are so many. A failure closes all, also the first. */
-    static OpenClients beside(final Target first, final int count, final Supplier<Target> another)
-            throws InterruptedException {
-        final OpenClients clients = new OpenClients(first);
-        boolean areConnected = false;
+    /** With those that are not connected yet. */
+    int count() {
+        return count;
+    }
+
+    /** Connects the others. */
+    void connectAll(final BooleanSupplier isInterrupted) throws InterruptedException {
         try {
-            while (clients.all.size() < count) {
+            while (all.size() < count) {
+                WriteGuard.throwIf(isInterrupted);
                 final Target next = another.get();
-                clients.all.add(next);
-                if (!next.equals(first)) {
+                all.add(next);
+                if (!next.equals(all.get(0))) {
                     next.connect();
+                    onConnected.accept(next);
                 }
             }
-            areConnected = true;
-            return clients;
         } catch (final TargetException e) {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT,
-                    "client " + clients.all.size() + " of --clients=" + count + " could not connect: " + e.getMessage()
+                    "client " + all.size() + " of --clients=" + count + " could not connect: " + e.getMessage()
                             + "; lower --clients, or let the servers take more connections",
                     e);
-        } finally {
-            if (!areConnected) {
-                clients.close();
-            }
         }
+    }
+
+    void forEach(final Consumer<Target> action) {
+        all.forEach(action);
+        onConnected = onConnected.andThen(action);
     }
 
     List<Target> all() {

@@ -5,10 +5,10 @@ import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.workload.ChangedKeys;
 import io.quorate.load.workload.Footprint;
-import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.ServerSpace;
+import io.quorate.target.ServerState;
 import io.quorate.target.Target;
 import java.util.Iterator;
 import java.util.List;
@@ -28,6 +28,12 @@ public final class SpaceGuard {
 
     /** Allocators round sizes up. */
     private static final double ROUNDING = 1.125;
+
+    /** What Redis 7 takes for a new connection, with its buffers for requests and replies. */
+    private static final int BYTES_PER_CONNECTION = 44 << 10;
+
+    /** New data below this part of the free space hardly lowers the in-flight cap, so it needs no exact estimate. */
+    private static final int SMALL_SHARE = 8;
 
     private static final int SAMPLE = 1_000;
     private static final double MEGABYTE = 1e6;
@@ -49,13 +55,11 @@ public final class SpaceGuard {
 
     /** Whether a load changes anything. */
     public static boolean writes(final Workload workload, final boolean isPreloaded) {
-        return isPreloaded
-                || workload.mix().included().stream()
-                        .anyMatch(type -> type != OperationType.GET && type != OperationType.MGET);
+        return isPreloaded || workload.mix().writes();
     }
 
-    /** Refuses a load of so many operations if it does not fit by an estimate. */
-    public void check(final Workload workload, final boolean isPreloaded, final long operations)
+    /** Refuses a load of so many operations and clients if it does not fit by an estimate. Only the first client is connected. */
+    public void check(final Workload workload, final boolean isPreloaded, final long operations, final int clients)
             throws InterruptedException {
         final List<ServerSpace> servers = watch.atStart().stream()
                 .flatMap(state -> Stream.ofNullable(state.space())
@@ -71,7 +75,11 @@ public final class SpaceGuard {
         final double copies = servers.stream().mapToDouble(ServerSpace::share).sum();
         final long keyCount = servers.stream().mapToLong(ServerSpace::keyCount).sum();
         final boolean mayAllBeOwn = keyCount != 0 && keyCount == Math.round(copies * workload.keyCount());
-        if (!mayAllBeOwn && servers.stream().noneMatch(server -> overflows(server, wanted))) {
+        if (!mayAllBeOwn
+                && servers.stream()
+                        .noneMatch(server ->
+                                overflows(server, wanted * SMALL_SHARE) || (wanted > 0 && watch.hasEvicted(server)))) {
+            admit(workload, servers, wanted, clients);
             return;
         }
         watch.allowLargeReads(mayAllBeOwn);
@@ -84,7 +92,11 @@ public final class SpaceGuard {
             return;
         }
         watch.allowLargeReads(false);
-        final double more = wanted - spaceOf(present);
+        admit(workload, servers, wanted - spaceOf(present), clients);
+    }
+
+    private void admit(final Workload workload, final List<ServerSpace> servers, final double more, final int clients) {
+        watch.expect(more, workload.mix().hasInserts());
         for (final ServerSpace server : servers) {
             if (overflows(server, more)) {
                 throw new CommandFailure(
@@ -101,6 +113,30 @@ public final class SpaceGuard {
                                         : " for it and all other keys",
                                 ServerWatch.adviceOn(server)));
             }
+        }
+        watch.atStart().stream()
+                .filter(state -> state.accounting() == ServerState.Accounting.DATA_AND_BUFFERS)
+                .flatMap(state -> Stream.ofNullable(state.space()))
+                .filter(server -> clients > 1 && server.keyCount() != 0 && !watch.evictsAnyway(server))
+                .forEach(server -> requireRoomForClients(server, Math.max(0, more), clients));
+    }
+
+    private void requireRoomForClients(final ServerSpace server, final double newBytes, final int clients) {
+        final String told = target.facts().getOrDefault("connections", "");
+        final long connections = told.matches("[1-9][0-9]{0,8}") ? Long.parseLong(told) : 1;
+        final double left = Math.max(0, server.freeBytes() - newBytes * server.share());
+        final long most = 1 + (long) (left / connections / BYTES_PER_CONNECTION / watch.generators());
+        if (clients > most) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    String.format(
+                            Locale.ROOT,
+                            "nothing was written, because the connections of --clients=%d could fill %s, which has %,.1f MB free for them: use at most %d, %s",
+                            clients,
+                            server.server(),
+                            left / MEGABYTE,
+                            most,
+                            ServerWatch.adviceOn(server)));
         }
     }
 

@@ -93,12 +93,12 @@ public final class TargetOpener {
         }
     }
 
-    /** Opens a target in the same way, with so many clients. */
+    /** Opens a target in the same way, and connects the first of so many clients. */
     OpenClients openClients(
             final TargetName name, final int count, final Workload workload, final TargetEvents events, final Path logs)
             throws InterruptedException {
         final Target first = open(name, workload, events, logs);
-        return OpenClients.beside(first, count, () -> switch (name.kind()) {
+        return new OpenClients(first, count, () -> switch (name.kind()) {
             case SERVERS, LOCAL, IN_PROCESS -> ((QuorateTarget) first).sibling();
             case PLUGIN -> name.plugin(spec, clients.options(), maxInFlight, events);
             // These have no connections, and a second one would be another server.

@@ -1,0 +1,29 @@
+package io.quorate.load.guest;
+
+/** The most bytes that a request takes on a server. Lengths are those of key and value together. */
+final class Costs {
+
+    /** What fits into the buffer that a connection has anyway. */
+    static final long FREE_BYTES = 16 << 10;
+
+    /** Allocators round sizes up by as much. */
+    private static final double ROUNDING = 1.25;
+
+    private static final int BYTES_PER_REQUEST = 32;
+    private static final int BYTES_PER_RECORD = 128;
+
+    private Costs() {}
+
+    static long stored(final double length) {
+        return (long) (ROUNDING * length) + BYTES_PER_RECORD;
+    }
+
+    static long buffered(final double length) {
+        return (long) (ROUNDING * (length + BYTES_PER_REQUEST));
+    }
+
+    /** What may be in flight. The other half of the room is for errors of these estimates, and for other users. */
+    static long allowedIn(final long roomBytes) {
+        return Math.max(FREE_BYTES, roomBytes / 2);
+    }
+}

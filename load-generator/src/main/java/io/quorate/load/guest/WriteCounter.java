@@ -1,0 +1,72 @@
+package io.quorate.load.guest;
+
+import io.quorate.load.engine.OperationCheck;
+import io.quorate.load.workload.OperationType;
+import io.quorate.load.workload.PlannedOperation;
+import io.quorate.target.Outcome;
+import java.nio.ByteBuffer;
+
+/**
+ * Tells the watch what a growing load writes, since it could fill a server between two looks. It never waits.
+ *
+ * @param firstNewKey writes of keys from this index on take new space
+ */
+record WriteCounter(ServerWatch watch, int firstNewKey, OperationCheck check) implements OperationCheck {
+
+    private static boolean writes(final PlannedOperation operation) {
+        final OperationType action = operation.action();
+        return action == OperationType.PUT || !action.isOnValue();
+    }
+
+    private static long bytesOf(final PlannedOperation operation) {
+        return Costs.stored(operation.key().length + operation.valueLength());
+    }
+
+    @Override
+    public long begin(final PlannedOperation operation, final long nowNs) {
+        if (writes(operation)) {
+            watch.onWrite(bytesOf(operation), operation.keyIndex() >= firstNewKey);
+        }
+        return check.begin(operation, nowNs);
+    }
+
+    @Override
+    public void onEnd(final PlannedOperation operation, final long token, final Outcome outcome, final long nowNs) {
+        if (writes(operation) && operation.keyIndex() >= firstNewKey) {
+            watch.onAdded(bytesOf(operation), outcome.isSuccess());
+        }
+        check.onEnd(operation, token, outcome, nowNs);
+    }
+
+    @Override
+    public void onValue(
+            final PlannedOperation operation,
+            final long token,
+            final ByteBuffer source,
+            final int offset,
+            final int length) {
+        check.onValue(operation, token, source, offset, length);
+    }
+
+    @Override
+    public void onVersion(
+            final PlannedOperation operation, final long timestamp, final long writerId, final boolean isHidden) {
+        check.onVersion(operation, timestamp, writerId, isHidden);
+    }
+
+    @Override
+    public void onCounter(
+            final PlannedOperation operation,
+            final long token,
+            final long number,
+            final boolean isChanged,
+            final long nowNs) {
+        check.onCounter(operation, token, number, isChanged, nowNs);
+    }
+
+    @Override
+    public boolean onLock(
+            final PlannedOperation operation, final long token, final boolean isAcquired, final long nowNs) {
+        return check.onLock(operation, token, isAcquired, nowNs);
+    }
+}
