@@ -151,7 +151,6 @@ class LockCommandTest {
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
-    @Tag("full")
     void shouldKillTheCommandAndItsDescendantsWhenTheLeaseIsLost(final Parent parent) throws Exception {
         assumeTrue(OS.LINUX.isCurrentOs(), "only Linux shows the marks of orphans");
         final String script = "(sh -c 'trap \"\" TERM; echo child $$; exec sleep 150' &); sleep 150";

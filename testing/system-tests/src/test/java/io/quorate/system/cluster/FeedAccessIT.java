@@ -48,7 +48,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What the change feed tells a client that may read only one prefix. */
 @Tag("timed")
 @Timeout(120)
-@Tag("full")
 final class FeedAccessIT {
     private static final Duration PATIENT = Duration.ofSeconds(60);
     private static final String PREFIX = "orders/";
@@ -102,6 +101,7 @@ final class FeedAccessIT {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
     void shouldWarnAndReadAgainWhenTheFeedOfACacheIsRefused(final NodeTransport kind) {
         final List<String> warnings = new CopyOnWriteArrayList<>();
         final ClientListener listener = new ClientListener() {
@@ -126,6 +126,7 @@ final class FeedAccessIT {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
     void shouldTellAHeldQuestionNothingWhenThePermissionIsRevoked(final NodeTransport kind) throws Exception {
         try (Transport transport = kind.create(PATIENT, tls, temp.resolve("reader"))) {
             // The hold may end before the node has read the file again. Such a round proves nothing.
@@ -158,6 +159,7 @@ final class FeedAccessIT {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
     void shouldKeepOtherWatchesFastWhenOneIsForbidden(final NodeTransport kind) throws Exception {
         try (QuorateClient reader = client(kind, "reader").connect()) {
             final BlockingQueue<GetResult> values = new LinkedBlockingQueue<>();
@@ -190,6 +192,7 @@ final class FeedAccessIT {
     }
 
     @Test
+    @Tag("full")
     void shouldEndTheCommandWhenItMayNotReadItsKey() {
         for (final String kind : List.of("--atomic=false", "--atomic")) {
             final Cli.Result result = Cli.run(

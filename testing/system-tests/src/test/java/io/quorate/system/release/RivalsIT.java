@@ -87,7 +87,7 @@ class RivalsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {5, 6})
+    @ValueSource(ints = {5, 6, 7})
     @Tag("old-releases")
     @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
     @SuppressWarnings("unchecked") // that is what QueueRival implements
