@@ -59,8 +59,8 @@ final class UnequalRivalsTest {
             final int pauseMs,
             final int skewMs) {
         final Crowd crowd = new Crowd(patientCount + hurriedCount, 1, skewMs);
-        final long roundNs = patientCount * (distanceMs + 1) * MS;
-        final long untilNs = crowd.world.nowNs() + 30 * roundNs + 10 * pauseMs * MS;
+        final long roundNs = patientCount * (distanceMs + 1L) * MS;
+        final long untilNs = crowd.world.nowNs() + 30 * roundNs + 10L * pauseMs * MS;
         final List<Object> patient = startPatient(crowd, patientCount, distanceMs, untilNs);
         final List<Object> hurried = new ArrayList<>();
         crowd.run(4 * roundNs);
