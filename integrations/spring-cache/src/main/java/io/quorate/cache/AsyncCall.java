@@ -20,13 +20,11 @@ final class AsyncCall {
     private record Move(AsyncCall call, WriteOrder.Ticket ticket) {}
 
     private final CacheThreads threads;
-    private final WriteOrder order;
     private final Map<String, OpenMisses.FutureMiss> misses = new ConcurrentHashMap<>();
     private volatile CompletableFuture<?> lastMove = NO_MOVE;
 
-    AsyncCall(final CacheThreads threads, final WriteOrder order) {
+    AsyncCall(final CacheThreads threads) {
         this.threads = threads;
-        this.order = order;
     }
 
     interface Step<E extends Throwable> {
@@ -68,7 +66,7 @@ final class AsyncCall {
                         !move.call().equals(call));
     }
 
-    /** Passes one sequence of signals from the method to Spring, in order. They move only off an event loop, since they lose their thread-locals. */
+    /** Passes one sequence of signals from the method to Spring, in threads.order(). They move only off an event loop, since they lose their thread-locals. */
     final class Results implements Executor {
         private final UnaryOperator<Runnable> beforeMove;
         private volatile CompletableFuture<?> last = NO_MOVE;
@@ -84,7 +82,7 @@ final class AsyncCall {
                 runIn(AsyncCall.this, signal);
                 return;
             }
-            final Move move = new Move(AsyncCall.this, order.open());
+            final Move move = new Move(AsyncCall.this, threads.order().open());
             final Runnable moved = beforeMove.apply(signal);
             // Noted first, since the signal may cause the next one.
             final CompletableFuture<Boolean> end = new CompletableFuture<>();
@@ -100,7 +98,7 @@ final class AsyncCall {
             runIn(this, signal);
         } finally {
             MOVE.remove();
-            order.close(move.ticket());
+            threads.order().close(move.ticket());
             end.complete(true);
         }
     }

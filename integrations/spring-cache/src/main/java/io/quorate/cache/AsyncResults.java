@@ -27,8 +27,6 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
     /** Empty if the application has chosen another manager. */
     private final SingletonSupplier<Optional<CacheThreads>> executor;
 
-    private final WriteOrder order = new WriteOrder();
-
     AsyncResults(final ObjectProvider<QuorateCacheManager> managers) {
         this.executor = SingletonSupplier.of(() -> managers.stream().findFirst().map(QuorateCacheManager::executor));
     }
@@ -58,7 +56,7 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
                     ? caching.invoke(method)
                     : AsyncCall.callIn(null, () -> caching.invoke(method));
         }
-        final AsyncCall call = new AsyncCall(threads.get(), order);
+        final AsyncCall call = new AsyncCall(threads.get());
         final Object result = AsyncCall.callIn(call, () -> caching.invoke(new Invocation(method, call)));
         if (result instanceof CompletableFuture<?> stage) {
             // A minimal stage refuses isDone.

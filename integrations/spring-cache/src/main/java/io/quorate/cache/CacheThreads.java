@@ -20,6 +20,7 @@ final class CacheThreads implements Executor {
     /** The pool adds a thread for each one that waits for a future, so an outage needs a limit. */
     private static final int MAX_THREADS = 512;
 
+    private final WriteOrder order = new WriteOrder();
     private final Executor pool;
     private final BooleanSupplier isClientsThread;
 
@@ -44,9 +45,17 @@ final class CacheThreads implements Executor {
         pool.execute(task);
     }
 
+    WriteOrder order() {
+        return order;
+    }
+
+    boolean isOnClientsThread() {
+        return isClientsThread.getAsBoolean();
+    }
+
     /** Netty's threads go by their class name, since libraries bring copies of it. */
     boolean isOnEventLoop() {
-        return isClientsThread.getAsBoolean()
+        return isOnClientsThread()
                 || Thread.currentThread().getClass().getName().endsWith(".FastThreadLocalThread")
                 || (HAS_REACTOR && ReactorResults.isOnNonBlockingThread());
     }

@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
 final class EntryWriter {
     private final Entries entries;
     private final PendingRemovals removals;
+    private final CacheThreads threads;
 
-    EntryWriter(final Entries entries, final PendingRemovals removals) {
+    EntryWriter(final Entries entries, final PendingRemovals removals, final CacheThreads threads) {
         this.entries = entries;
         this.removals = removals;
+        this.threads = threads;
     }
 
     /** Returns false if the key has lost its entry instead. */
@@ -50,7 +52,12 @@ final class EntryWriter {
     private boolean write(final @Nullable String entry, final BooleanSupplier write, final Runnable removal) {
         final Work work = new Work(removals, entry == null ? entries.generationName() : entry, write, removal);
         final WriteOrder.Ticket ticket = AsyncCall.currentTicket();
-        return ticket == null ? work.write() : ticket.order().write(ticket, new WriteOrder.Key(this, entry), work);
+        final WriteOrder.Key key = new WriteOrder.Key(this, entry);
+        if (ticket != null) {
+            return ticket.order().write(ticket, key, work);
+        }
+        // The client refuses to block its thread, which other writes need.
+        return threads.isOnClientsThread() ? work.write() : threads.order().writeLast(key, work);
     }
 
     private record Work(PendingRemovals removals, String name, BooleanSupplier change, Runnable removal)

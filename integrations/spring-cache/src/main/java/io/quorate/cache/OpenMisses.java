@@ -86,11 +86,15 @@ final class OpenMisses {
 
     synchronized void addForFuture(final String name, final Reading reading, final FutureCall call) {
         final long nowNs = clockNs.getAsLong();
-        final List<FutureMiss> open = ofFutures.computeIfAbsent(name, same -> new ArrayList<>(1));
-        open.add(new FutureMiss(reading, call, nowNs, false));
+        final FutureMiss added = new FutureMiss(reading, call, nowNs, false);
         if (call.annotated != null) {
-            call.annotated.addMiss(name, open.get(open.size() - 1));
+            call.annotated.addMiss(name, added);
+            if (reading == NoGeneration.FAILED) {
+                return;
+            }
         }
+        final List<FutureMiss> open = ofFutures.computeIfAbsent(name, same -> new ArrayList<>(1));
+        open.add(added);
         futureCount++;
         while (nowNs - open.get(0).timeNs() > OVERLAP_NS) {
             open.remove(0);

@@ -74,7 +74,7 @@ final class PendingRemovals {
         final CompletableFuture<Boolean> own = new CompletableFuture<>();
         final CompletableFuture<Boolean> shared =
                 retry.attempt.updateAndGet(last -> last.isCompletedExceptionally() ? own : last);
-        if (shared.equals(own)) {
+        if (shared == own) {
             final var unused = own.completeAsync(
                     () -> {
                         retry.removal.run();

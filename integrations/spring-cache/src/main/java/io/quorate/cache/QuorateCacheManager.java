@@ -121,7 +121,7 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
             final Entries entries = new Entries(client, writes, removals, prefix, name, configuration);
             return new Region(
                     entries,
-                    new EntryWriter(entries, removals),
+                    new EntryWriter(entries, removals, executor),
                     values,
                     counts,
                     new SharedLoads(configuration.loadWait()),

@@ -60,7 +60,6 @@ final class ReactorResults {
         private final Executor requests;
         private final Executor cancels;
         private final Executor signals;
-        private volatile boolean isCancelled;
 
         Boundary(
                 final CoreSubscriber<? super Object> actual,
@@ -90,7 +89,6 @@ final class ReactorResults {
 
                         @Override
                         public void cancel() {
-                            isCancelled = true;
                             cancels.execute(subscription::cancel);
                         }
                     }));
@@ -98,13 +96,8 @@ final class ReactorResults {
 
         @Override
         public void onNext(final Object value) {
-            signals.execute(() -> {
-                if (isCancelled) {
-                    Operators.onDiscard(value, currentContext());
-                } else {
-                    actual.onNext(value);
-                }
-            });
+            // Also after a cancellation: the subscriber may be another method with an evict.
+            signals.execute(() -> actual.onNext(value));
         }
 
         @Override
@@ -114,11 +107,7 @@ final class ReactorResults {
 
         @Override
         public void onComplete() {
-            signals.execute(() -> {
-                if (!isCancelled) {
-                    actual.onComplete();
-                }
-            });
+            signals.execute(actual::onComplete);
         }
     }
 }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -62,12 +63,38 @@ final class WriteOrder {
     private long lastTicket;
     private long forgottenUpTo;
 
-    synchronized Ticket open() {
+    /** The open tickets of results. Without any, other writes need no order. */
+    private final AtomicInteger moving = new AtomicInteger();
+
+    Ticket open() {
+        moving.incrementAndGet();
+        return nextTicket();
+    }
+
+    void close(final Ticket ticket) {
+        retire(ticket);
+        moving.decrementAndGet();
+    }
+
+    /** For a write without a ticket. It comes after every result that is on its way. */
+    boolean writeLast(final Key key, final Work work) {
+        if (moving.get() == 0) {
+            return work.write();
+        }
+        final Ticket ticket = nextTicket();
+        try {
+            return write(ticket, key, work);
+        } finally {
+            retire(ticket);
+        }
+    }
+
+    private synchronized Ticket nextTicket() {
         open.add(++lastTicket);
         return new Ticket(this, lastTicket, false);
     }
 
-    synchronized void close(final Ticket ticket) {
+    private synchronized void retire(final Ticket ticket) {
         open.remove(ticket.number());
         final var remembered = keysByTicket.entrySet().iterator();
         while (remembered.hasNext()) {

@@ -71,6 +71,15 @@ class WriteOrderTest {
     }
 
     @Test
+    void shouldKeepABlockingWriteWhenAnEarlierResultIsStillOnItsWay() {
+        final Ticket first = order.open();
+        order.writeLast(KEY, new Noted("new", sent, acknowledgement));
+        write(first, KEY, "old");
+
+        assertEquals(List.of("new"), sent);
+    }
+
+    @Test
     void shouldRemoveTheEntryWhenTheOrderIsUnknown() {
         final Ticket inherited = new Ticket(order, order.open().number(), true);
         final Ticket forgotten = order.open();

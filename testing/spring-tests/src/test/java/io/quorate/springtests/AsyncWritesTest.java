@@ -140,6 +140,21 @@ class AsyncWritesTest {
     }
 
     @Test
+    void shouldEvictWhenTheCallerCancelsDuringTheWriteOfAnInnerMethod() {
+        final CompletableFuture<String> query = new CompletableFuture<>();
+        own.put("list", "old");
+        cluster.nodes().forEach(EmbeddedNode::pause);
+        final CompletableFuture<String> result = quotes.evictMono("list", quotes.putMono("k", Mono.fromFuture(query)))
+                .toFuture();
+        answerOnEventLoop(query, "new");
+
+        assertTrue(result.cancel(true));
+        cluster.nodes().forEach(EmbeddedNode::resume);
+
+        Poll.until("it is evicted", () -> other.get("list") == null);
+    }
+
+    @Test
     void shouldLeaveNoOlderValueWhenAnnotatedMethodsAreNested() {
         for (int round = 0; round < 100; round++) {
             final int key = round;
