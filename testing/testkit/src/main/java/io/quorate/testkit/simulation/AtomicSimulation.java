@@ -107,7 +107,10 @@ public final class AtomicSimulation {
         final SeededRandom distances = world.random("distances");
         if (distances.below(ONE_OF_FOUR) == 0) {
             for (int client = 1; client < options.clientCount(); client++) {
-                cluster.network().setDistance(client, distances.below(2) * distances.between(0, FARTHEST_NS));
+                // A client gets no ring if its attempt timeout is below its round trip.
+                final long limitNs = cluster.clients().get(client).attemptTimeoutNs() / 2;
+                cluster.network()
+                        .setDistance(client, Math.min(limitNs, distances.below(2) * distances.between(0, FARTHEST_NS)));
             }
         }
         cluster.clients().forEach(client -> clients.add(new AtomicClient(world, client, workload, history)));

@@ -70,6 +70,10 @@ final class ClientProcess {
         });
     }
 
+    long attemptTimeoutNs() {
+        return config.timing().attemptTimeoutNs();
+    }
+
     /** Draws whether the next operation starts in the present callback. It then stays on that callback's loop. */
     boolean chains(final SeededRandom random) {
         return parts().transport().ownsLoop() && random.chance(CHAIN_PROBABILITY);
