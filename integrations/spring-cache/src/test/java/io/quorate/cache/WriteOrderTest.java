@@ -3,7 +3,6 @@ package io.quorate.cache;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.cache.WriteOrder.Key;
 import io.quorate.cache.WriteOrder.Ticket;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
@@ -15,8 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 class WriteOrderTest {
-    private static final Key KEY = new Key("cache", "k");
-    private static final Key CLEAR = new Key("cache", null);
+    private static final WriteOrder.Key KEY = new WriteOrder.Key("cache", "k");
+    private static final WriteOrder.Key CLEAR = new WriteOrder.Key("cache", null);
 
     private final WriteOrder order = new WriteOrder();
     private final List<String> sent = new CopyOnWriteArrayList<>();
@@ -41,7 +40,7 @@ class WriteOrderTest {
         }
     }
 
-    private boolean write(final Ticket ticket, final Key key, final String value) {
+    private boolean write(final Ticket ticket, final WriteOrder.Key key, final String value) {
         try {
             return order.write(ticket, key, new Noted(value, sent, acknowledgement));
         } finally {
@@ -49,7 +48,7 @@ class WriteOrderTest {
         }
     }
 
-    private CompletableFuture<Boolean> beginWrite(final Key key, final String value) {
+    private CompletableFuture<Boolean> beginWrite(final WriteOrder.Key key, final String value) {
         final List<Runnable> task = new ArrayList<>();
         final CompletableFuture<Boolean> end =
                 CompletableFuture.supplyAsync(() -> write(order.open(), key, value), task::add);
@@ -61,7 +60,8 @@ class WriteOrderTest {
 
     @Test
     void shouldLeaveAWriteOutOnlyWhenALaterOneOfItsKeyOrAClearHasOvertakenIt() {
-        for (final Key later : List.of(KEY, CLEAR, new Key("cache", "other"), new Key("other", null))) {
+        for (final WriteOrder.Key later :
+                List.of(KEY, CLEAR, new WriteOrder.Key("cache", "other"), new WriteOrder.Key("other", null))) {
             final Ticket first = order.open();
             write(order.open(), later, "new");
             write(first, KEY, "old");
@@ -87,7 +87,10 @@ class WriteOrderTest {
         write(inherited, KEY, "old");
         for (int i = 0; i < WriteOrder.MAX_REMEMBERED; i++) {
             final Ticket ticket = order.open();
-            order.write(ticket, new Key("cache", "other"), new Noted("other", new ArrayList<>(), acknowledgement));
+            order.write(
+                    ticket,
+                    new WriteOrder.Key("cache", "other"),
+                    new Noted("other", new ArrayList<>(), acknowledgement));
             order.close(ticket);
         }
         write(forgotten, KEY, "old");

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -68,13 +67,13 @@ final class ConcurrentCalls implements AutoCloseable {
     private Call begin(final Action action, final int key) {
         final CompletableFuture<String> query = new CompletableFuture<>();
         final AtomicReference<Thread> loader = new AtomicReference<>();
-        final CompletableFuture<String> result = CompletableFuture.supplyAsync(
-                        () -> style.call(context.getBean(Quotes.class), action, key, () -> {
+        final CompletableFuture<String> result = CompletableFuture.completedFuture(context.getBean(Quotes.class))
+                .thenComposeAsync(
+                        quotes -> style.call(quotes, action, key, () -> {
                             loader.set(Thread.currentThread());
                             return query;
                         }),
-                        callers)
-                .thenCompose(Function.identity());
+                        callers);
         Poll.until("it has hit, or waits for the database", () -> result.isDone() || query.getNumberOfDependents() > 0);
         // Spring must have chained its write to the result, or the order would be that of this thread.
         Poll.until("Spring has returned", () -> style == Style.PLAIN || result.isDone() || !isInSpring(loader.get()));
