@@ -21,6 +21,7 @@ public final class LoadPlan {
     private final long durationNs;
     private final long drainNs;
     private final int maxInFlight;
+    private final int askedInFlight;
     private final boolean closed;
     private final long operations;
     private final boolean isCutShort;
@@ -44,6 +45,7 @@ public final class LoadPlan {
                 Math.min(builder.durationNs, neededNs), replay == null ? Long.MAX_VALUE : leftNs(replay, builder));
         drainNs = builder.drainNs;
         maxInFlight = builder.maxInFlight;
+        askedInFlight = builder.maxInFlight;
         closed = builder.closed;
         operations = builder.operations;
         overload = builder.overload;
@@ -62,6 +64,7 @@ public final class LoadPlan {
         durationNs = other.durationNs;
         drainNs = other.drainNs;
         maxInFlight = Math.min(cap, other.maxInFlight);
+        askedInFlight = other.askedInFlight;
         closed = other.closed;
         operations = other.operations;
         overload = other.overload;
@@ -84,6 +87,11 @@ public final class LoadPlan {
     /** {@return the same load with at most so many operations in flight, and so with no more pacers and clients} */
     public LoadPlan cappedAt(final int cap) {
         return new LoadPlan(this, workload, cap);
+    }
+
+    /** How many operations of a pacer may wait for a lowered cap before one is shed or the load aborts. */
+    long backlogOf(final int pacer) {
+        return overload == Overload.QUEUE ? 0 : partOf(askedInFlight - maxInFlight, pacer, pacers);
     }
 
     /** How long a trace continues after the warm-up. */

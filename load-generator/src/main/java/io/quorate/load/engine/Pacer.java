@@ -69,7 +69,7 @@ final class Pacer extends Sender {
             return dueNs;
         }
         if (blocked && !unblock()) {
-            return BLOCKED;
+            return overload(dueNs, nowNs);
         }
         final OperationSlot slot = pool.take();
         if (slot == null) {
@@ -84,7 +84,7 @@ final class Pacer extends Sender {
     }
 
     private long overload(final long dueNs, final long nowNs) {
-        switch (plan.overload()) {
+        switch (cursor.mayWaitAt(nowNs - startNs) ? Overload.QUEUE : plan.overload()) {
             case ABORT -> {
                 return ABORTED;
             }
@@ -97,8 +97,10 @@ final class Pacer extends Sender {
                 return nextDueNs();
             }
             case QUEUE -> {
-                blocked = true;
-                blockedSinceNs = nowNs;
+                if (!blocked) {
+                    blocked = true;
+                    blockedSinceNs = nowNs;
+                }
             }
         }
         return BLOCKED;

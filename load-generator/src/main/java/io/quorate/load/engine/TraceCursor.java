@@ -3,6 +3,7 @@ package io.quorate.load.engine;
 import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Operations;
 import io.quorate.load.workload.PlannedOperation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Iterates over the operations that one pacer of one generator sends in an open loop. All pacers iterate over all arrivals and skip those
@@ -16,6 +17,7 @@ final class TraceCursor implements AutoCloseable {
     private final Operations operations;
     private final int pacer;
     private final int pacers;
+    private @Nullable TraceCursor ahead;
     private long walked = -1;
     private long walkedMeasured;
     private long ownNumber = -1;
@@ -24,11 +26,26 @@ final class TraceCursor implements AutoCloseable {
 
     /** Stands at the first operation that is due for the given pacer. */
     TraceCursor(final LoadPlan plan, final int pacer, final int pacers) {
+        this(plan, pacer, pacers, plan.backlogOf(pacer));
+    }
+
+    private TraceCursor(final LoadPlan plan, final int pacer, final int pacers, final long backlog) {
         this.plan = plan;
         this.operations = plan.workload().operations(plan.schedule(), plan.shard(), plan.shards());
         this.pacer = pacer;
         this.pacers = pacers;
         next();
+        if (backlog > 0) {
+            ahead = new TraceCursor(plan, pacer, pacers, 0);
+            for (long i = 0; i < backlog; i++) {
+                ahead.next();
+            }
+        }
+    }
+
+    /** Whether all operations that are due by then fit into {@link LoadPlan#backlogOf}. */
+    boolean mayWaitAt(final long elapsedNs) {
+        return ahead != null && (ahead.ended || ahead.offsetNs > elapsedNs);
     }
 
     /** Goes to the next operation; stays at the end. */
@@ -36,6 +53,9 @@ final class TraceCursor implements AutoCloseable {
         do {
             step();
         } while (!ended && !isOwn());
+        if (ahead != null) {
+            ahead.next();
+        }
     }
 
     private void step() {
@@ -74,6 +94,9 @@ final class TraceCursor implements AutoCloseable {
     @Override
     public void close() {
         operations.close();
+        if (ahead != null) {
+            ahead.close();
+        }
     }
 
     boolean isEnded() {

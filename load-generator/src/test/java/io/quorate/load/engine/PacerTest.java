@@ -44,6 +44,25 @@ class PacerTest {
         assertEquals(6.0, seconds(response, 100), 0.12);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {10_000, 100})
+    void shouldShedOnlyBeyondTheAskedCapWhenTheCapIsLowered(final int asked) {
+        final LoadPlan usual = VirtualRun.plan(500, 10, asked);
+        final LoadPlan plan = LoadPlan.builder(usual.workload(), usual.schedule())
+                .durationNs(10 * SECOND_NS)
+                .maxInFlight(asked)
+                .overload(Overload.SHED)
+                .build();
+        final VirtualRun whole = new VirtualRun(plan, PacerTest::frozenSixSeconds);
+        final VirtualRun capped = new VirtualRun(plan.cappedAt(4), PacerTest::frozenSixSeconds);
+        whole.run();
+        capped.run();
+
+        assertEquals(whole.pacer.offered(), capped.pacer.offered());
+        // On virtual time, a blocked pacer wakes only when its slots are free again.
+        assertEquals((double) whole.pacer.sentMeasured(), (double) capped.pacer.sentMeasured(), 4);
+    }
+
     @Test
     void shouldShowTheFreezeAsServiceTimeOnlyForWhatWasUnderWay() {
         final VirtualRun run = new VirtualRun(VirtualRun.plan(500, 10, 1), PacerTest::frozenSixSeconds);
