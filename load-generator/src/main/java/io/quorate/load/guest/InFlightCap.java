@@ -24,7 +24,7 @@ public record InFlightCap(int operations, long roomBytes) {
     }
 
     /** A server holds the old value of a key until it has the new one. */
-    static long costOf(final OperationSizes sizes, final double length, final boolean countsBuffers) {
+    private static long costOf(final OperationSizes sizes, final double length, final boolean countsBuffers) {
         final long buffered = countsBuffers ? Costs.buffered(length) : 0;
         return Math.max(sizes.keysAtOnce() * buffered, sizes.writes() ? buffered + Costs.stored(length) : 1);
     }

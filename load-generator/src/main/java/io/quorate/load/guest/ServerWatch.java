@@ -206,15 +206,18 @@ public final class ServerWatch implements AutoCloseable {
             return InFlightCap.NONE;
         }
         look();
-        final OperationSizes sizes =
-                OperationSizes.of(plan.workload(), isPreloaded ? new IntSummaryStatistics() : throttle.found());
+        final long operations = plan.closed() ? plan.operations() : plan.maxInsertingOperations();
+        final OperationSizes sizes = OperationSizes.of(
+                plan.workload(), operations, isPreloaded ? new IntSummaryStatistics() : throttle.found());
         if (!counts(ServerState.Accounting.DATA_AND_BUFFERS)) {
             return sizes.writes() ? InFlightCap.of(sizes, false, roomBytes) : InFlightCap.NONE;
         }
         final InFlightCap cap = InFlightCap.of(sizes, true, room.after(newBytes));
         bufferBytes = Math.min(
                 cap.roomBytes() / 2, (long) plan.maxInFlight() * sizes.keysAtOnce() * Costs.buffered(sizes.usual()));
-        admits(InFlightCap.costOf(sizes, sizes.largestOperation() / sizes.keysAtOnce(), true));
+        admits(Math.max(
+                Costs.buffered(sizes.largestRead()),
+                Costs.buffered(sizes.largestWrite()) + Costs.stored(sizes.largestWrite())));
         return cap;
     }
 

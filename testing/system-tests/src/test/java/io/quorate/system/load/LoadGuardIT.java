@@ -56,6 +56,20 @@ class LoadGuardIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"--seed=3 --ops=200, 0, 200 of 200", "--seed=2 --ops=100k, 2, one operation may need"})
+    @Tag("full")
+    void shouldRefuseOnlyALoadThatWritesItWhenARareValueDoesNotFit(
+            final String options, final int exitCode, final String words) {
+        try (TestRedis redis = cacheWith(2_000_000)) {
+            load(
+                            "run --keys=20 --value-size=lognormal:1000,100000 --closed=8 --warmup=0s " + options,
+                            "redis://" + redis.address())
+                    .expect(exitCode, words);
+            assertEquals("0", info(redis, "evicted_keys"));
+        }
+    }
+
     @Test
     void shouldAdmitReadsAndOverwritesWhenACacheEvictsAlready() {
         try (TestRedis redis = cacheWith(2_000_000)) {
