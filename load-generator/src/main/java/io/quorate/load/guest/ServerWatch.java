@@ -194,10 +194,18 @@ public final class ServerWatch implements AutoCloseable {
     }
 
     /** {@return whether a server is a cache that evicts as much without the load} A full one may have evicted a few of the load's keys. */
-    public synchronized boolean evictsAnyway(final ServerSpace server) {
-        final boolean wasFull = ServerState.spaceOf(atStart).stream()
+    private synchronized boolean evictsAnyway(final ServerSpace server) {
+        return hasEvicted(server) && !inserts && newBytes <= (wasFull(server) ? NOISE_BYTES : 0);
+    }
+
+    /** {@return whether such a cache has no space to budget} One that has space may have evicted long ago. */
+    public boolean isFullCache(final ServerSpace server) {
+        return wasFull(server) && evictsAnyway(server);
+    }
+
+    private boolean wasFull(final ServerSpace server) {
+        return ServerState.spaceOf(atStart).stream()
                 .anyMatch(first -> first.server().equals(server.server()) && first.freeBytes() <= NOISE_BYTES);
-        return hasEvicted(server) && !inserts && newBytes <= (wasFull ? NOISE_BYTES : 0);
     }
 
     /** Sets the cap, once the clients are connected and the keys written. There is a {@link #problem} if not even one operation fits. */
@@ -288,8 +296,8 @@ public final class ServerWatch implements AutoCloseable {
         synchronized (this) {
             look();
             final Optional<Room.Reading> tooFull = room.latest().stream()
-                    .filter(reading -> bytes > reading.space().freeBytes() / traffic.generators()
-                            && !evictsAnyway(reading.space()))
+                    .filter(reading ->
+                            bytes > reading.space().freeBytes() / traffic.generators() && !isFullCache(reading.space()))
                     .findFirst();
             tooFull.ifPresent(reading -> stopForSpace(
                     reading, String.format(Locale.ROOT, ", and one operation may need %,.1f MB", bytes / MEGABYTE)));

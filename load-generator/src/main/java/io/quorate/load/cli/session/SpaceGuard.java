@@ -117,7 +117,7 @@ public final class SpaceGuard {
         watch.atStart().stream()
                 .filter(state -> state.accounting() == ServerState.Accounting.DATA_AND_BUFFERS)
                 .flatMap(state -> Stream.ofNullable(state.space()))
-                .filter(server -> clients > 1 && server.keyCount() != 0 && !watch.evictsAnyway(server))
+                .filter(server -> clients > 1 && server.keyCount() != 0 && !watch.isFullCache(server))
                 .forEach(server -> requireRoomForClients(server, Math.max(0, more), clients));
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.load.cli.Cli;
 import io.quorate.redis.RedisInfo;
 import io.quorate.redis.TestRedis;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,23 @@ class LoadGuardIT {
                             "redis://" + redis.address())
                     .expect(exitCode, words);
             assertEquals("0", info(redis, "evicted_keys"));
+        }
+    }
+
+    @Test
+    void shouldKeepItsBudgetWhenACacheHasEvictedButHasSpaceNow() {
+        try (TestRedis redis = cacheWith(2_000_000)) {
+            final String target = "redis://" + redis.address();
+            final String limit = info(redis, "maxmemory");
+            redis.run("CONFIG", "SET", "maxmemory", "5mb");
+            Poll.until("it has evicted", () -> !info(redis, "evicted_keys").equals("0"));
+            redis.run("CONFIG", "SET", "maxmemory", limit);
+            final String evicted = info(redis, "evicted_keys");
+            load("load --keys=5", target).expect(0, "");
+
+            load("run --keys=5 --ops=20 --clients=200", target).expect(2, "could fill");
+
+            assertEquals(evicted, info(redis, "evicted_keys"));
         }
     }
 
