@@ -62,15 +62,18 @@ final class LoadingCall {
         if (outcome == SharedLoads.NoValue.READ_AGAIN) {
             return read();
         }
-        if (outcome instanceof SharedLoads.Failure failure) {
-            // Waiters share one further try. With more, the last would wait for every other's failure.
-            final boolean isSecond = hasMetFailure;
-            hasMetFailure = true;
-            return isSecond ? CompletableFuture.failedFuture(failure.error()) : read();
+        if (outcome instanceof SharedLoads.Value value) {
+            // A value that cannot be read back serves no other caller, so all load at once.
+            return hitOr(value.bytes(), () -> loadAlone(generation));
         }
-        // A value that cannot be read back serves no other caller, so all load at once.
-        return hitOr(((SharedLoads.Value) outcome).bytes(), () -> loads.beginAlone(address, generation, outer)
-                .run(this::load));
+        // Waiters share one further try. With more, the last would wait for every other's failure.
+        final boolean isSecond = hasMetFailure;
+        hasMetFailure = true;
+        return isSecond ? loadAlone(generation) : read();
+    }
+
+    private CompletableFuture<Object> loadAlone(final @Nullable Version generation) {
+        return loads.beginAlone(address, generation, outer).run(this::load);
     }
 
     private CompletableFuture<Object> recheck(final SharedLoads.Load load) {

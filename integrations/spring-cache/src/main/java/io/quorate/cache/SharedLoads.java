@@ -44,10 +44,9 @@ final class SharedLoads {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Value(byte[] bytes) implements Outcome {}
 
-    record Failure(Throwable error) implements Outcome {}
-
     enum NoValue implements Outcome {
-        READ_AGAIN
+        READ_AGAIN,
+        FAILED
     }
 
     /** The caller must {@link #run} it. */
@@ -83,7 +82,7 @@ final class SharedLoads {
             }
             return CompletableFuture.completedFuture(this)
                     .thenCompose(work)
-                    .whenComplete((result, error) -> end(error == null ? NoValue.READ_AGAIN : new Failure(error)));
+                    .whenComplete((result, error) -> end(error == null ? NoValue.READ_AGAIN : NoValue.FAILED));
         }
 
         CompletableFuture<?> callLoader(final Supplier<CompletableFuture<?>> loader) {

@@ -442,24 +442,22 @@ class QuorateCacheTest {
         final CompletableFuture<Object> first = new CompletableFuture<>();
         final AtomicInteger loads = new AtomicInteger();
         final List<CompletableFuture<Object>> waiters = waitFor(first, () -> {
-            loads.incrementAndGet();
+            final int number = loads.incrementAndGet();
             Poll.until("the others wait once more", () -> loads.get() > 1 || countWaiting(2) == WAITERS - 1);
-            if (failsTwice) {
+            if (failsTwice && number == 1) {
                 throw new IOException("second");
             }
-            return "second";
+            return "value";
         });
 
         first.completeExceptionally(new IOException("first"));
 
-        for (final CompletableFuture<Object> waiter : waiters) {
-            assertEquals(
-                    "second",
-                    waiter.exceptionally(error -> error.getCause().getCause().getMessage())
-                            .join());
-            assertEquals(failsTwice, waiter.isCompletedExceptionally());
-        }
-        assertEquals(1, loads.get());
+        final long served = waiters.stream()
+                .map(waiter -> waiter.exceptionally(error -> "failed").join())
+                .filter("value"::equals)
+                .count();
+        assertEquals(failsTwice ? WAITERS - 1 : WAITERS, served, "a caller gets only its own load's failure");
+        assertEquals(failsTwice ? WAITERS : 1, loads.get());
     }
 
     private List<CompletableFuture<Object>> waitFor(
