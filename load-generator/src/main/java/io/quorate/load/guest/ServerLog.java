@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** What the servers have signalled from a command's first look to its last. Not thread-safe. */
 final class ServerLog {
     private static final String EVICTIONS = "evicted keys";
+    /** Redis then refuses writes only with {@code stop-writes-on-bgsave-error}, and those show among its losses. */
+    private static final String FAILED_SNAPSHOT = "rdb_last_bgsave_status";
 
     private record Source(String server, ServerSignal.Kind kind, String what) {}
 
@@ -76,6 +78,7 @@ final class ServerLog {
                 .anyMatch(each -> each.getKey().server().equals(server)
                         && each.getValue().rise() > 0
                         && !(mayEvict && each.getKey().what().equals(EVICTIONS))
+                        && !each.getKey().what().contains(FAILED_SNAPSHOT)
                         && (each.getKey().kind() == ServerSignal.Kind.LOSS
                                 || each.getKey().kind() == ServerSignal.Kind.ALARM));
     }

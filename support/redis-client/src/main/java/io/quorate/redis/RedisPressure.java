@@ -6,13 +6,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What {@code INFO} tells of the limits at which a server's users begin to suffer.
  *
  * @param losses counts of what it has dropped or refused for lack of memory, or for a failing disk
  * @param troubles other counts
- * @param alarms why it refuses writes
+ * @param alarms why it may refuse writes
  * @param warnings the limits that are near
  */
 public record RedisPressure(
@@ -37,15 +38,11 @@ public record RedisPressure(
                         number(info, "client_output_buffer_limit_disconnections"),
                 "full syncs of replicas", number(info, "sync_full"),
                 "stalls for the append-only file", number(info, "aof_delayed_fsync")));
-        final List<String> alarms = info.is("aof_last_write_status", "err")
-                ? List.of("it cannot write to its disk (aof_last_write_status)")
-                : List.of();
+        final List<String> alarms = Stream.of("aof_last_write_status", "rdb_last_bgsave_status")
+                .filter(field -> info.is(field, "err"))
+                .map(field -> "it cannot write to its disk (" + field + ")")
+                .toList();
         final List<String> warnings = new ArrayList<>();
-        // INFO does not tell stop-writes-on-bgsave-error. If that is on, the refused writes show among the losses.
-        if (info.is("rdb_last_bgsave_status", "err")) {
-            warnings.add(
-                    "it cannot write to its disk (rdb_last_bgsave_status), and refuses writes if stop-writes-on-bgsave-error is on");
-        }
         if (isNear(info, "used_memory_rss", "total_system_memory")) {
             warnings.add("it uses over 80% of its machine's memory, and may swap or be killed: set maxmemory");
         }

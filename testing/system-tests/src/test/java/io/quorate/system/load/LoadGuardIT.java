@@ -103,7 +103,7 @@ class LoadGuardIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"no, 0, rdb_last_bgsave_status", "yes, 1, the load was stopped"})
+    @CsvSource({"no, 0, alarm during the load: it cannot write", "yes, 1, the load was stopped"})
     @Tag("full")
     void shouldStopOnlyIfWritesAreRefusedWhenASnapshotFails(
             final String refuses, final int exitCode, final String words) throws IOException {
