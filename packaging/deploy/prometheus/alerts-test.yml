@@ -37,6 +37,8 @@ tests:
       - {series: 'quorate_client_failures_total{instance="app", cause="validation"}', values: "0+500x30"}
       - {series: 'quorate_client_operations_total{instance="bad", operation="get"}', values: "0+1000x30"}
       - {series: 'quorate_client_failures_total{instance="bad", cause="replicas"}', values: "0+100x30"}
+      - {series: 'quorate_client_not_sent_total{instance="app"}', values: "0x18 500x11"}
+      - {series: 'quorate_client_not_sent_total{instance="bad"}', values: "0+100x30"}
       - {series: 'quorate_client_ring_healthy{instance="app"}', values: "1x30"}
       - {series: 'quorate_client_ring_healthy{instance="bad"}', values: "0x30"}
       - {series: 'quorate_client_repairs_dropped_total{instance="app"}', values: "0+5x60"}
@@ -60,5 +62,6 @@ tests:
           - {labels: '{alertname="QuorateNodeSlow", node="b"}', value: 1}
           - {labels: '{alertname="QuorateCertificateExpires", node="a"}', value: 1}
           - {labels: '{alertname="QuorateOperationsFail", instance="bad"}', value: 1}
+          - {labels: '{alertname="QuorateClusterOverloaded", instance="bad"}', value: 1}
           - {labels: '{alertname="QuorateRingUnhealthy", instance="bad"}', value: 1}
           - {labels: '{alertname="QuorateRepairsDropped", instance="app"}', value: 1}

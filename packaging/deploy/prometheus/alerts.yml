@@ -93,6 +93,13 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the operations of {{ $labels.instance }} fail"
           description: "quorate_client_failures_total tells the causes apart."
+      - alert: QuorateClusterOverloaded
+        expr: sum by (instance) (rate(quorate_client_not_sent_total[2m])) > 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} leaves {{ $value | humanize }} operations a second unsent"
+          description: "The cluster is overloaded, or does not answer. Lower the load, or add capacity. A restart of the client does not help."
       - alert: QuorateRingUnhealthy
         expr: quorate_client_ring_healthy == 0
         for: 5m

@@ -99,6 +99,7 @@ public final class QuorateClientBuilder {
 
     private int maxInFlight = LIMITS.maxInFlight();
     private long maxInFlightBytes = LIMITS.maxInFlightBytes();
+    private boolean adaptiveWindow = LIMITS.hasAdaptiveWindow();
     private int maxLingering = LIMITS.maxLingering();
     private int maxPendingRepairs = LIMITS.maxPendingRepairs();
     private int repairsPerSecond = LIMITS.repairsPerSecond();
@@ -428,6 +429,19 @@ public final class QuorateClientBuilder {
     }
 
     /**
+     * Sets whether the client sends fewer operations at a time while the cluster is overloaded. The excess then fails as not
+     * applied, and the rest succeeds. Default: true.
+     *
+     * @param isAdaptive false keeps the send window at its full size
+     * @return this
+     * @since 0.8.0
+     */
+    public QuorateClientBuilder adaptiveWindow(final boolean isAdaptive) {
+        adaptiveWindow = isAdaptive;
+        return this;
+    }
+
+    /**
      * Sets how many key and value bytes may be in flight. Beyond that, it is as with {@link #maxInFlight}. Default: 64 MiB.
      *
      * @param bytes at least the largest key and value that the policy allows
@@ -561,7 +575,13 @@ public final class QuorateClientBuilder {
                 OptionChecks.durationNs("probeDelay base", probeBase),
                 OptionChecks.durationNs("probeDelay cap", probeCap));
         final EngineConfig.Limits limits = new EngineConfig.Limits(
-                maxInFlight, maxInFlightBytes, maxLingering, maxPendingRepairs, repairsPerSecond, failuresUntilSick);
+                maxInFlight,
+                maxInFlightBytes,
+                maxLingering,
+                maxPendingRepairs,
+                repairsPerSecond,
+                failuresUntilSick,
+                adaptiveWindow);
         final EngineConfig engine = new EngineConfig(
                 Seeds.check(seeds.isEmpty() ? used.defaultSeeds() : seeds, used.defaultPort()),
                 replication.ring(),

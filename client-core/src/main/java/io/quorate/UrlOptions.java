@@ -68,6 +68,7 @@ final class UrlOptions {
             case FAILURES_UNTIL_SICK -> builder.failuresUntilSick(number(given));
             case MAX_IN_FLIGHT -> builder.maxInFlight(number(given));
             case MAX_IN_FLIGHT_BYTES -> builder.maxInFlightBytes(value(given, Long.class));
+            case ADAPTIVE_WINDOW -> builder.adaptiveWindow(value(given, Boolean.class));
             case MAX_LINGERING -> builder.maxLingering(number(given));
             case MAX_PENDING_REPAIRS -> builder.maxPendingRepairs(number(given));
             case REPAIRS_PER_SECOND -> builder.repairsPerSecond(number(given));

@@ -140,5 +140,11 @@ public enum Counter {
      *
      * @since 0.7.0
      */
-    FEED_GAPS
+    FEED_GAPS,
+    /**
+     * Operations that failed without being sent, because the cluster was overloaded or did not answer.
+     *
+     * @since 0.8.0
+     */
+    NOT_SENT
 }

@@ -45,4 +45,24 @@ public interface Gauges {
     default int stuckThreads() {
         return 0;
     }
+
+    /**
+     * How many operations on plain keys may await answers at a time. It falls while the cluster is slow or overloaded.
+     *
+     * @return count; 0 until the client is connected
+     * @since 0.8.0
+     */
+    default int sendWindow() {
+        return 0;
+    }
+
+    /**
+     * The same as {@link #sendWindow}, for atomic keys.
+     *
+     * @return count; 0 until the client is connected
+     * @since 0.8.0
+     */
+    default int atomicSendWindow() {
+        return 0;
+    }
 }

@@ -8,6 +8,7 @@ import io.quorate.engine.internal.OpenBatches;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
+import io.quorate.engine.internal.window.Progress;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.OperationCancelledException;
@@ -70,6 +71,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     private final BatchTimeout timeout;
     private final OpenBatches batches;
     private final BatchWindow window;
+    private final Progress progress = new Progress();
     private final OpenOperations open = new OpenOperations();
     private final AtomicReference<BatchStage> stage = new AtomicReference<>(RUNNING);
     private final AtomicInteger pumps = new AtomicInteger();
@@ -194,6 +196,10 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             if (order.isInOrder() && stage.get() == RUNNING) {
                 window.setAsideIfHung(outlook());
             }
+        }
+        if (entries.size() > calls.batchConcurrency()) {
+            // Further keys would use up their timeouts in the client.
+            window.limitTo(calls.engine().keysUnderOverload(kind));
         }
         try {
             boolean mayContinue = true;
@@ -459,6 +465,11 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         }
 
         @Override
+        public final Progress progress() {
+            return progress;
+        }
+
+        @Override
         public final boolean mayStartWhileClosing() {
             return isAccepted && !batches.isClosed();
         }
@@ -488,6 +499,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
                 return;
             }
             if (successes > 0) {
+                progress.noteBegun();
                 window.onReplies(successes, replyBytes);
                 succeeded.addAndGet(successes);
                 failingSinceNs.set(null);

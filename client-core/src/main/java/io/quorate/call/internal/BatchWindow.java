@@ -32,6 +32,7 @@ final class BatchWindow {
     private final long maxBytes;
 
     private int places;
+    private int sendLimit = Integer.MAX_VALUE;
     private long replyBytes;
     private int keys;
     private long bytes;
@@ -63,12 +64,17 @@ final class BatchWindow {
         places = (int) Math.min(maxPlaces, Math.max(FEWEST_PLACES, maxBytes / Math.max(1, replyBytes)));
     }
 
+    /** Follows a send window that has shrunk. One key more keeps that full. */
+    synchronized void limitTo(final int newSendLimit) {
+        sendLimit = newSendLimit;
+    }
+
     synchronized int places() {
-        return places;
+        return Math.min(places - 1, sendLimit) + 1;
     }
 
     synchronized int freePlaces() {
-        return keys > 0 && bytes >= maxBytes ? 0 : Math.min(places - occupied, maxKeys - keys);
+        return keys > 0 && bytes >= maxBytes ? 0 : Math.min(places() - occupied, maxKeys - keys);
     }
 
     synchronized boolean isEmpty() {

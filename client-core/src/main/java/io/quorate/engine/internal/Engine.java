@@ -214,4 +214,9 @@ public interface Engine {
     default <T> T part(final Class<T> type) {
         throw new UnsupportedOperationException(getClass().getName() + " has no " + type.getSimpleName());
     }
+
+    /** {@return how many keys of a kind the send window takes if an overload has shrunk it; otherwise the highest int} */
+    default int keysUnderOverload(final OperationKind kind) {
+        return Integer.MAX_VALUE;
+    }
 }

@@ -184,6 +184,7 @@ public record EngineConfig(
      * @param maxPendingRepairs queued read repairs
      * @param repairsPerSecond read repairs sent per second
      * @param failuresUntilSick consecutive failures that make a node unhealthy
+     * @param hasAdaptiveWindow whether the send window shrinks under overload
      */
     public record Limits(
             int maxInFlight,
@@ -191,9 +192,28 @@ public record EngineConfig(
             int maxLingering,
             int maxPendingRepairs,
             int repairsPerSecond,
-            int failuresUntilSick) {
+            int failuresUntilSick,
+            boolean hasAdaptiveWindow) {
 
         /** The defaults. */
         public static final Limits DEFAULT = new Limits(10_000, 64L << 20, 4_096, 1_024, 1_000, 3);
+
+        /** With an adaptive window. */
+        public Limits(
+                final int maxInFlight,
+                final long maxInFlightBytes,
+                final int maxLingering,
+                final int maxPendingRepairs,
+                final int repairsPerSecond,
+                final int failuresUntilSick) {
+            this(
+                    maxInFlight,
+                    maxInFlightBytes,
+                    maxLingering,
+                    maxPendingRepairs,
+                    repairsPerSecond,
+                    failuresUntilSick,
+                    true);
+        }
     }
 }

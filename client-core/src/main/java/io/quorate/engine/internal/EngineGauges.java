@@ -12,8 +12,16 @@ import java.util.function.IntSupplier;
  * @param decided decided operations whose last send has not ended
  * @param repairs read repairs
  * @param stuck threads that make no progress
+ * @param window the size of the send window for plain keys
+ * @param atomicWindow and for atomic keys
  */
-record EngineGauges(AdmissionGate operations, IntSupplier decided, RepairQueue repairs, StuckThreads stuck)
+record EngineGauges(
+        AdmissionGate operations,
+        IntSupplier decided,
+        RepairQueue repairs,
+        StuckThreads stuck,
+        IntSupplier window,
+        IntSupplier atomicWindow)
         implements Gauges {
 
     @Override
@@ -39,5 +47,15 @@ record EngineGauges(AdmissionGate operations, IntSupplier decided, RepairQueue r
     @Override
     public int stuckThreads() {
         return stuck.count();
+    }
+
+    @Override
+    public int sendWindow() {
+        return window.getAsInt();
+    }
+
+    @Override
+    public int atomicSendWindow() {
+        return atomicWindow.getAsInt();
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.engine.internal.operation.ReadRepairer;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.engine.internal.slot.Shards;
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.thread.internal.Ownership;
 import io.quorate.time.Env;
 
@@ -30,6 +31,7 @@ final class Heartbeat {
     private final OpenBatches batches;
     private final Feeds feeds;
     private final KeyWatches watches;
+    private final Overload overload;
 
     private final GuardedListener listener;
     private final Env env;
@@ -44,6 +46,7 @@ final class Heartbeat {
             final OpenBatches batches,
             final Feeds feeds,
             final KeyWatches watches,
+            final Overload overload,
             final GuardedListener listener,
             final Env env) {
         this.shards = shards;
@@ -54,6 +57,7 @@ final class Heartbeat {
         this.batches = batches;
         this.feeds = feeds;
         this.watches = watches;
+        this.overload = overload;
 
         this.listener = listener;
         this.env = env;
@@ -86,6 +90,7 @@ final class Heartbeat {
         try {
             shards.onTimer(nowNs);
             rings.tick(nowNs);
+            overload.tick(nowNs);
             repairer.run(nowNs);
             reads.tick(nowNs);
             atomic.tick();

@@ -35,10 +35,13 @@ import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
@@ -97,6 +100,7 @@ public final class QuorumEngine implements Engine {
     private final OperationStart start;
     private final ChunkStart chunks;
     private final OpenBatches batches;
+    private final PhaseStart phases;
     private final AtomicEngine atomic;
     private final Feeds feeds;
     private final CopyReads copyReads;
@@ -110,6 +114,7 @@ public final class QuorumEngine implements Engine {
     private final CurrentReplication replication;
     private final AdmissionGate gate;
     private final SendWindow window;
+    private final Overload overload;
     private final Stamps stamps;
     private final GuardedListener listener;
     private final boolean adoptsReplicationFactor;
@@ -152,12 +157,18 @@ public final class QuorumEngine implements Engine {
         final RepairQueue repairQueue = new RepairQueue(env, limits.maxPendingRepairs(), limits.repairsPerSecond());
         this.gate = newGate(config, env);
         this.batches = new OpenBatches(env);
-        this.window = new SendWindow(() -> windowCapacity(limits.maxInFlight()));
+        this.window = new SendWindow(new WindowClient(limits.maxInFlight()), windowSettings(config), env.nowNs());
         this.slots = new SlotPool<>(
                 limits.maxInFlight() + limits.maxLingering() + Shards.SPARE_SLOTS + ChunkStart.MAX_SLOTS);
 
-        this.metrics =
-                new ClientMetrics(new EngineGauges(gate, () -> shards().lingeringCount(), repairQueue, stuckThreads));
+        this.metrics = new ClientMetrics(new EngineGauges(
+                gate,
+                () -> shards().lingeringCount(),
+                repairQueue,
+                stuckThreads,
+                this::windowSize,
+                this::atomicWindowSize));
+        this.overload = new Overload(env, metrics);
         this.listener = new GuardedListener(clientListener, metrics);
 
         this.shards =
@@ -166,16 +177,26 @@ public final class QuorumEngine implements Engine {
         // Operations.
         final long attemptTimeoutNs = config.timing().attemptTimeoutNs();
         final RetryBudget retryBudget = new RetryBudget(metrics, env.nowNs());
-        final ReadPlanner reads = new ReadPlanner(config, env, metrics);
+        final ReadPlanner reads = new ReadPlanner(config, env, metrics, overload);
         final Admission admission = new Admission(config.policy(), replication);
         this.stamps = new Stamps(env);
         this.feeds = new Feeds(env, topology, replication, metrics, listener);
-        final OperationAccounting accounting =
-                new OperationAccounting(env, stamps, attemptTimeoutNs, metrics, listener, topology, feeds.copies());
+        final OperationAccounting accounting = new OperationAccounting(
+                env, stamps, attemptTimeoutNs, metrics, listener, topology, feeds.copies(), overload);
         final OperationSetup setup =
                 new OperationSetup(config, replication, protocol, env, admission, stamps, accounting);
         this.repairer = new ReadRepairer(
-                repairQueue, attemptTimeoutNs, env, running, topology, slots, setup, accounting, metrics, listener);
+                repairQueue,
+                attemptTimeoutNs,
+                env,
+                running,
+                topology,
+                slots,
+                setup,
+                accounting,
+                overload,
+                metrics,
+                listener);
         this.start = new OperationStart(
                 config,
                 replication,
@@ -197,8 +218,10 @@ public final class QuorumEngine implements Engine {
                 newChunkSlots(new HandOver(protocol, slots, setup, reads), setup, reads, accounting);
         this.chunks = new ChunkStart(
                 replication, gate, env, running, topology, admission, chunkSlots, reads, stamps, accounting);
-        this.atomic = newAtomicEngine(
-                config, new PhaseStart(env, topology, admission, slots, shards, setup, window), accounting);
+        this.phases = new PhaseStart(env, topology, admission, slots, shards, setup, window);
+        this.atomic = newAtomicEngine(config, accounting);
+        overload.watch(List.of(window.limit(), atomic.limit()));
+        gate.explainBy(overload);
         this.copyReads = new CopyReads(env, start, atomic);
         this.watches = new KeyWatches(env, feeds, copyReads);
 
@@ -207,14 +230,26 @@ public final class QuorumEngine implements Engine {
                 config,
                 replication,
                 env,
+                overload,
                 metrics,
                 listener,
                 topology,
                 (descriptor, watcher) -> new Node(
-                        descriptor, config, replication, env, transport, metrics, listener, watcher, shards, feeds),
+                        descriptor,
+                        config,
+                        replication,
+                        env,
+                        transport,
+                        metrics,
+                        listener,
+                        watcher,
+                        shards,
+                        feeds,
+                        overload),
                 start::longestTimeoutNs,
                 shards::onRingChanged);
-        this.heartbeat = new Heartbeat(shards, rings, repairer, reads, atomic, batches, feeds, watches, listener, env);
+        this.heartbeat =
+                new Heartbeat(shards, rings, repairer, reads, atomic, batches, feeds, watches, overload, listener, env);
         this.watchdog = new Watchdog(shards.stuck(), atomic, heartbeat, gate, stuckThreads, env);
 
         slots.makeSlotsWith(index -> new OperationSlot(
@@ -234,8 +269,7 @@ public final class QuorumEngine implements Engine {
                 listener));
     }
 
-    private AtomicEngine newAtomicEngine(
-            final EngineConfig config, final PhaseStart phases, final OperationAccounting accounting) {
+    private AtomicEngine newAtomicEngine(final EngineConfig config, final OperationAccounting accounting) {
         return new AtomicEngine(
                 config.policy(),
                 env,
@@ -243,6 +277,7 @@ public final class QuorumEngine implements Engine {
                 gate,
                 start::noteTimeout,
                 phases,
+                windowSettings(config),
                 stamps,
                 shards,
                 feeds,
@@ -294,15 +329,47 @@ public final class QuorumEngine implements Engine {
         });
     }
 
-    /**
-     * The size of the send window. It grows with maxInFlight, because distant nodes need more requests in flight to
-     * stay busy.
-     */
-    private int windowCapacity(final int maxInFlight) {
-        final int usual = Objects.requireNonNull(topology.get()).capacity();
-        final long size = Math.max(usual, Math.min(maxInFlight / IN_FLIGHT_PER_PERMIT, usual * MAX_WINDOW_FACTOR));
-        // Each stuck shard may hold all permits that there were.
-        return (int) Math.min(Integer.MAX_VALUE, size << shards.stuck().countBesideFree());
+    private static AdaptiveLimit.Settings windowSettings(final EngineConfig config) {
+        return new AdaptiveLimit.Settings(
+                config.timing().requestTimeoutNs(), config.limits().hasAdaptiveWindow());
+    }
+
+    private int windowSize() {
+        return topology.get() == null
+                ? 0
+                : Math.min(window.capacity(), window.limit().get());
+    }
+
+    private int atomicWindowSize() {
+        return Math.min(phases.capacity(), atomic.limit().get());
+    }
+
+    private final class WindowClient implements SendWindow.Client {
+        private final int maxInFlight;
+
+        WindowClient(final int maxInFlight) {
+            this.maxInFlight = maxInFlight;
+        }
+
+        /** It grows with maxInFlight, because distant nodes need more requests in flight to stay busy. */
+        @Override
+        public int capacity() {
+            final int usual = Objects.requireNonNull(topology.get()).capacity();
+            return Math.max(usual, Math.min(maxInFlight / IN_FLIGHT_PER_PERMIT, usual * MAX_WINDOW_FACTOR));
+        }
+
+        @Override
+        public int stuckCount() {
+            return shards.stuck().countBesideFree();
+        }
+
+        @Override
+        public long endedCount() {
+            return metrics.value(Counter.GETS)
+                    + metrics.value(Counter.PUTS)
+                    + metrics.value(Counter.DELETES)
+                    - window.underWay();
+        }
     }
 
     private void warnOfQuorums() {
@@ -422,6 +489,12 @@ public final class QuorumEngine implements Engine {
     @Override
     public TraceSource traceBatch(final OperationKind kind, final int keyCount) {
         return listener.onBatchStart(kind, keyCount);
+    }
+
+    @Override
+    public int keysUnderOverload(final OperationKind kind) {
+        final AdaptiveLimit limit = OperationCodes.isPhase(kind.code()) ? atomic.limit() : window.limit();
+        return limit.isControlled() ? limit.get() : AdaptiveLimit.NONE;
     }
 
     @Override

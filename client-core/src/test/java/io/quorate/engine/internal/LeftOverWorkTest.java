@@ -9,6 +9,7 @@ import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.ClientMetrics;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ class LeftOverWorkTest {
             List.of(),
             new SlotPool<>(1),
             new AdmissionGate(1, 1, env),
-            new SendWindow(() -> 1),
+            new SendWindow(() -> 1, new AdaptiveLimit.Settings(1, false), 0),
             1,
             env,
             metrics,

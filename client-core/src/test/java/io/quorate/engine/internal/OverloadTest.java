@@ -7,7 +7,10 @@ import static io.quorate.transport.FakeReply.stored;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
+import io.quorate.error.QuorumNotMetException;
+import io.quorate.metrics.Counter;
 import io.quorate.transport.ReplicaListener;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -78,6 +81,21 @@ class OverloadTest {
         final String result = "seed " + SEED + ": " + received.size() + " requests for " + firstSends + " first sends";
         System.out.println(result);
         assertTrue(received.size() <= 1.3 * firstSends, result);
+    }
+
+    @Test
+    void shouldBlameTheClusterWhenCallsAreNotSent() {
+        rig.start();
+        final List<Outcome> puts = burst(10_001);
+        final String refused =
+                puts.get(10_000).failure(OverloadedException.class).getMessage();
+        rig.env.advance(rig.timing().requestTimeoutNs());
+
+        for (final String message : List.of(
+                refused, puts.get(WINDOW).failure(QuorumNotMetException.class).getMessage())) {
+            assertTrue(message.contains("the cluster is overloaded") && !message.contains("raise"), message);
+        }
+        assertEquals(puts.size() - WINDOW, rig.count(Counter.NOT_SENT));
     }
 
     @Test

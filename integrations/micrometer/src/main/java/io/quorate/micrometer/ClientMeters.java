@@ -59,6 +59,18 @@ final class ClientMeters {
                 null,
                 "Threads of the client without progress for a second.",
                 read -> read.metrics().gauges().stuckThreads());
+        gauge(
+                client,
+                "send.window",
+                null,
+                "Operations on plain keys that may await answers at a time.",
+                read -> read.metrics().gauges().sendWindow());
+        gauge(
+                client,
+                "send.window.atomic",
+                null,
+                "Atomic keys that may await answers at a time.",
+                read -> read.metrics().gauges().atomicSendWindow());
         final Reading<RingHealth> ring = new Reading<>(QuorateClient::ringHealth);
         gauge(
                 client,
@@ -109,7 +121,9 @@ final class ClientMeters {
 
     private static boolean isBasic(final Counter counter) {
         // The counters with a tag are those of operations and failures.
-        return counter == Counter.RETRIES || tagsOf(counter).iterator().hasNext();
+        return counter == Counter.RETRIES
+                || counter == Counter.NOT_SENT
+                || tagsOf(counter).iterator().hasNext();
     }
 
     /** The name of a counter without its prefix: {@code FAILED_X} is one meter with a tag, and so are gets, puts and deletes. */

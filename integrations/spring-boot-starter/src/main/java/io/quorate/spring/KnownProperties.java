@@ -17,6 +17,7 @@ final class KnownProperties implements ConfigurationPropertiesBindHandlerAdvisor
             "ssl.bundle",
             "lock.namespace",
             "lock.shutdown-timeout",
+            "adaptive-window",
             "event-loop-threads",
             "keep-alive-time",
             "keep-alive-timeout");

@@ -46,6 +46,11 @@ final class Answers {
         answer(call, AtomicCall.Handler::onVerdict, verdict);
     }
 
+    void failUnsent(final AtomicCall call) {
+        accounting.notSent();
+        fail(call, AtomicErrors.notBegun(call, env.nowNs()));
+    }
+
     void fail(final AtomicCall call, final QuorateException cause) {
         final QuorateException error = AtomicErrors.of(call, cause);
         if (error.outcome() == Outcome.INDETERMINATE) {

@@ -4,7 +4,6 @@ import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
-import io.quorate.quorum.internal.OperationLimits;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Proposal;
 import io.quorate.quorum.internal.atomic.Queueing;
@@ -93,8 +92,8 @@ public final class AtomicCall extends Proposal implements Runnable {
         drivers.begin(this);
     }
 
-    long latestBeginNs() {
-        return OperationLimits.latestBeginNs(beginNs, deadlineNs());
+    long timeoutNs() {
+        return deadlineNs() - beginNs;
     }
 
     /** What it counts against the limit of bytes in flight. */

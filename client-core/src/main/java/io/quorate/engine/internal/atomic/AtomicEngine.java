@@ -10,6 +10,7 @@ import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.WaitingCaller;
+import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
@@ -58,6 +59,7 @@ public final class AtomicEngine {
             final AdmissionGate gate,
             final LongConsumer onTimeout,
             final PhaseStart phases,
+            final AdaptiveLimit.Settings settings,
             final Stamps stamps,
             final Shards shards,
             final Feeds feeds,
@@ -78,6 +80,7 @@ public final class AtomicEngine {
         this.drivers = new KeyDrivers(
                 env,
                 phases,
+                settings,
                 ballots,
                 mailbox -> new Answers(env, mailbox, gate, ballots, accounting, listener),
                 shards,
@@ -96,6 +99,11 @@ public final class AtomicEngine {
             allowances.compareAndSet(null, new Allowances(env));
         }
         return Objects.requireNonNull(allowances.get());
+    }
+
+    /** The limit of the rounds under way. */
+    public AdaptiveLimit limit() {
+        return drivers.window.limit;
     }
 
     Feeds feeds() {

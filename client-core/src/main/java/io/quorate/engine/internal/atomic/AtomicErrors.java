@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.atomic;
 
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.ClockSkewException;
 import io.quorate.error.ErrorDetails;
@@ -94,11 +95,11 @@ final class AtomicErrors {
                 : new QuorumNotMetException(message, QuorumNotMetException.Reason.DEADLINE, 0, 0, details);
     }
 
-    static QuorateException notBegun(final AtomicCall call) {
+    static QuorateException notBegun(final AtomicCall call, final long nowNs) {
         return new QuorumNotMetException(
                 describe(call) + " was not sent within "
-                        + TimeUnit.NANOSECONDS.toMillis(call.latestBeginNs() - call.beginNs)
-                        + " ms, since too many other operations awaited answers: start fewer, or raise the timeout",
+                        + TimeUnit.NANOSECONDS.toMillis(nowNs - call.beginNs)
+                        + " ms, since too many other operations awaited answers: " + Overload.CAUSE + "; start fewer",
                 QuorumNotMetException.Reason.DEADLINE,
                 0,
                 0,

@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.atomic;
 
+import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Chain;
 import io.quorate.quorum.internal.atomic.Proposal;
@@ -20,12 +21,14 @@ final class Backlog {
     private final Env env;
     private final Mailbox mailbox;
     private final Answers answers;
+    private final AdaptiveLimit limit;
     private final Chain<Proposal> calls = new Chain<>();
 
     /** One for all calls, since a burst of timers with the same deadline is slow on a wheel. */
     private Timers.@Nullable Timer timer;
 
-    Backlog(final Env env, final Mailbox mailbox, final Answers answers) {
+    Backlog(final Env env, final Mailbox mailbox, final Answers answers, final AdaptiveLimit limit) {
+        this.limit = limit;
         this.env = env;
         this.mailbox = mailbox;
         this.answers = answers;
@@ -36,13 +39,17 @@ final class Backlog {
     }
 
     void add(final AtomicCall call) {
-        wakeAt(call.latestBeginNs());
+        wakeAt(latestBeginNs(call));
         calls.add(call);
     }
 
-    /** Takes the oldest call; there must be one. */
+    /** The oldest call; there must be one. */
+    AtomicCall first() {
+        return (AtomicCall) calls.first();
+    }
+
     AtomicCall take() {
-        final AtomicCall call = (AtomicCall) calls.first();
+        final AtomicCall call = first();
         calls.remove(call);
         return call;
     }
@@ -52,6 +59,10 @@ final class Backlog {
         if (calls.remove(call)) {
             answers.fail(call, cause);
         }
+    }
+
+    private long latestBeginNs(final AtomicCall call) {
+        return limit.latestBeginNs(call.deadlineNs(), call.timeoutNs());
     }
 
     private void wakeAt(final long atNs) {
@@ -69,10 +80,12 @@ final class Backlog {
         for (Proposal next = isEmpty() ? null : calls.first(); next != null; ) {
             final AtomicCall call = (AtomicCall) next;
             next = call.next();
-            if (nowNs - call.latestBeginNs() >= 0) {
-                fail(call, AtomicErrors.notBegun(call));
+            if (nowNs - latestBeginNs(call) >= 0) {
+                calls.remove(call);
+                limit.noteFailure(call.timeoutNs());
+                answers.failUnsent(call);
             } else {
-                leftNs = Math.min(leftNs, call.latestBeginNs() - nowNs);
+                leftNs = Math.min(leftNs, latestBeginNs(call) - nowNs);
             }
         }
         if (!isEmpty()) {

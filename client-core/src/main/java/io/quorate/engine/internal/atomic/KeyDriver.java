@@ -2,6 +2,7 @@ package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.operation.PhaseStart;
+import io.quorate.engine.internal.window.Flight;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.internal.atomic.Chain;
@@ -28,7 +29,13 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
 
     private final KeyMachine machine;
     private final KeyDrivers drivers;
+    private final Flight flight = new Flight();
     private byte[] key = {};
+    /** Whether the open phase counts in the {@link RoundWindow}. */
+    private boolean isInWindow;
+    /** Of the call that has joined last. */
+    long timeoutNs;
+
     private Timers.@Nullable Timer timer;
 
     private long phaseId = Engine.NO_OPERATION;
@@ -74,7 +81,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         @Override
         public void run() {
             if (openPhase == this) {
-                onResult(Objects.requireNonNull(result));
+                onResult(Objects.requireNonNull(result), this);
             }
         }
     }
@@ -105,6 +112,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         }
         if (machine.isIdle()) {
             endPhase();
+            drivers.window.onKeyIdle(flight, drivers.env);
             endTimer();
             lastFunction = null;
         }
@@ -183,6 +191,13 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     private void setOpenPhase(final @Nullable OpenPhase next) {
         drivers.heldCount += heldCountOf(next) - heldCountOf(openPhase);
         openPhase = next;
+        if (isInWindow) {
+            drivers.window.leave();
+        }
+        isInWindow = next != null && drivers.window.enter(key, next.phase);
+        if (isInWindow) {
+            flight.begin(nowNs(), timeoutNs, 1, drivers.window.underWay());
+        }
     }
 
     private static int heldCountOf(final @Nullable OpenPhase open) {
@@ -216,7 +231,12 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
                 : ((PhaseResult.Answered) result).withoutFate();
     }
 
-    private void onResult(final PhaseResult result) {
+    private void onResult(final PhaseResult result, final OpenPhase ended) {
+        if (isInWindow && result instanceof PhaseResult.Answered answered) {
+            drivers.window.onAnswer(ended.phase, answered, flight);
+        } else if (isInWindow) {
+            drivers.window.onFailure(key, flight, ended.deadlineNs, nowNs());
+        }
         phaseId = Engine.NO_OPERATION;
         setOpenPhase(null);
         drivers.learn(result);

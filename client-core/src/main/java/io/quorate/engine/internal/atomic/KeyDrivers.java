@@ -2,6 +2,9 @@ package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.slot.Shards;
+import io.quorate.engine.internal.slot.WaitingCaller;
+import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.Progress;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -35,6 +38,7 @@ final class KeyDrivers {
     final BallotSource ballots;
     final Answers answers;
     final Backlog backlog;
+    final RoundWindow window;
     final ClientMetrics metrics;
     final LeaseWaiters waiters = new LeaseWaiters();
     final PresentKeys present = new PresentKeys();
@@ -60,6 +64,7 @@ final class KeyDrivers {
     KeyDrivers(
             final Env env,
             final PhaseStart phases,
+            final AdaptiveLimit.Settings settings,
             final BallotSource ballots,
             final Function<Mailbox, Answers> newAnswers,
             final Shards shards,
@@ -72,22 +77,35 @@ final class KeyDrivers {
         this.metrics = metrics;
         this.mailbox = new Mailbox(env, this::proceed, onFault);
         this.answers = newAnswers.apply(mailbox);
-        this.backlog = new Backlog(env, mailbox, answers);
+        this.window = new RoundWindow(settings, phases, this::hasWaiters, env.nowNs());
+        this.backlog = new Backlog(env, mailbox, answers, window.limit);
         this.writers = new WriteDrivers(env::random, new DriverPool(() -> new KeyDriver(new Proposer(), this)));
     }
 
     void begin(final AtomicCall call) {
+        window.limit.beforeStart(1 + due.size(), call.beginNs);
         if (isClosed) {
             answers.fail(call, AtomicErrors.closed());
-        } else if (!call.handler.isUrgent() && !(backlog.isEmpty() && hasCapacity())) {
+        } else if (!call.handler.isUrgent() && !(backlog.isEmpty() && hasCapacityFor(call))) {
+            window.limit.onWaiter(WaitingCaller.progressOf(call.handler.caller()), call.beginNs);
             backlog.add(call);
         } else {
             start(call);
         }
     }
 
-    private boolean hasCapacity() {
-        return phases.hasCapacityBeside(busy.size() - Math.min(heldCount, MAX_HELD));
+    private boolean hasWaiters() {
+        return !backlog.isEmpty();
+    }
+
+    private boolean hasCapacityFor(final AtomicCall call) {
+        return phases.hasCapacityBeside(busy.size() - Math.min(heldCount, MAX_HELD))
+                && (window.admits(call.key, due.size()) || sharesRound(call));
+    }
+
+    private boolean sharesRound(final AtomicCall call) {
+        final KeyDriver writer = call.kind == OperationKind.ATOMIC_GET ? null : writers.find(call.key);
+        return writer != null && busy.contains(writer);
     }
 
     /**
@@ -95,16 +113,24 @@ final class KeyDrivers {
      */
     private @Nullable KeyDriver nextDue() {
         if (due.isEmpty()) {
-            while (!backlog.isEmpty() && hasCapacity()) {
-                final AtomicCall call = backlog.take();
-                if (env.nowNs() - call.latestBeginNs() > 0) {
-                    answers.fail(call, AtomicErrors.notBegun(call));
-                } else {
-                    start(call);
-                }
-            }
+            startWaiters();
         }
         return due.poll();
+    }
+
+    private void startWaiters() {
+        while (!backlog.isEmpty() && hasCapacityFor(backlog.first())) {
+            final AtomicCall call = backlog.take();
+            final Progress progress = WaitingCaller.progressOf(call.handler.caller());
+            if (window.limit.isTooLate(env.nowNs(), call.deadlineNs(), call.timeoutNs(), progress)) {
+                answers.failUnsent(call);
+                continue;
+            }
+            if (progress != null) {
+                progress.noteBegun();
+            }
+            start(call);
+        }
     }
 
     void start(final AtomicCall call) {
@@ -120,6 +146,7 @@ final class KeyDrivers {
             busy.add(driver);
         }
         driver.machine().add(call);
+        driver.timeoutNs = call.timeoutNs();
         call.driver = driver;
         due(driver);
     }

@@ -239,7 +239,7 @@ public final class LeaseHolder {
 
     private void onRenewal(final Moment asked, final @Nullable Verdict verdict) {
         if (verdict == null) {
-            checkAfter(ttlNs / RETRY_SHARE);
+            checkAfter(Math.max(0, ttlNs / RETRY_SHARE - asked.ageNs(env)));
         } else if (verdict.isApplied()) {
             extend(asked);
             check();

@@ -63,8 +63,8 @@ final class WriteDrivers {
         this.pool = pool;
     }
 
-    /** Finds or makes a key's driver. It stays until {@link #retire}. */
-    KeyDriver take(final byte[] key) {
+    @Nullable
+    KeyDriver find(final byte[] key) {
         if (hash == null) {
             hash = KeyHash.keyed(ByteBuffer.allocate(KeyHash.KEY_BYTES)
                     .putLong(random.getAsLong())
@@ -72,7 +72,12 @@ final class WriteDrivers {
                     .array());
         }
         probe.set(key, (int) hash.hash(key, 0, key.length));
-        KeyDriver driver = byKey.get(probe);
+        return byKey.get(probe);
+    }
+
+    /** Finds or makes a key's driver. It stays until {@link #retire}. */
+    KeyDriver take(final byte[] key) {
+        KeyDriver driver = find(key);
         if (driver == null) {
             driver = pool.take(key);
             driver.name.set(key, probe.hash);

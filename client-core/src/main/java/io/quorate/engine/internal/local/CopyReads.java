@@ -36,7 +36,7 @@ public final class CopyReads {
 
         void onError(Throwable error);
 
-        /** Null unless a blocked caller has waited for the capacity of this get. The handler must then run no user code. */
+        /** Null for an ordinary get. If a blocked caller has waited for its capacity, the handler must run no user code. */
         default @Nullable WaitingCaller caller() {
             return null;
         }

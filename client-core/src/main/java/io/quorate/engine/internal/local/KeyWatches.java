@@ -3,6 +3,8 @@ package io.quorate.engine.internal.local;
 import io.quorate.engine.internal.feed.Copy;
 import io.quorate.engine.internal.feed.Feeds;
 import io.quorate.engine.internal.feed.KeyFollower;
+import io.quorate.engine.internal.slot.WaitingCaller;
+import io.quorate.engine.internal.window.Progress;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OverloadedException;
@@ -39,6 +41,7 @@ public final class KeyWatches {
     private final Env env;
     private final Feeds feeds;
     private final CopyReads reads;
+    private final WatchCaller caller = new WatchCaller();
 
     /** In the order of their last gets, so that all get their turn. */
     private final Set<KeyWatch> watches = new LinkedHashSet<>();
@@ -131,6 +134,26 @@ public final class KeyWatches {
         return due.stream().map(KeyWatch::prepareGet).toList();
     }
 
+    /** Marks the gets of watches as begun work. They never wait for admission. */
+    private static final class WatchCaller extends WaitingCaller {
+        private final Progress progress = new Progress();
+
+        WatchCaller() {
+            admissionState(AdmissionState.GAVE_UP);
+            progress.noteBegun();
+        }
+
+        @Override
+        public boolean hasBlockedCaller() {
+            return false;
+        }
+
+        @Override
+        public Progress progress() {
+            return progress;
+        }
+    }
+
     private final class KeyWatch implements KeyFollower, CopyReads.Handler {
         private final byte[] key;
         private final boolean isAtomic;
@@ -178,6 +201,11 @@ public final class KeyWatches {
             runningCount++;
             notBeforeNs = env.nowNs() + PACE_NS;
             return () -> reads.read(next, key, isAtomic, timeoutNs, this);
+        }
+
+        @Override
+        public WaitingCaller caller() {
+            return caller;
         }
 
         @Override

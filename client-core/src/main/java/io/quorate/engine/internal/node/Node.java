@@ -3,6 +3,7 @@ package io.quorate.engine.internal.node;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.LatencySnapshot;
@@ -45,6 +46,7 @@ public final class Node {
     private final RingWatcher rings;
     private final ReplyReceiver replies;
     private final FeedReceiver feeds;
+    private final Overload overload;
 
     private final NodeHealth health;
     private final NodeRecovery recovery;
@@ -121,7 +123,8 @@ public final class Node {
             final GuardedListener listener,
             final RingWatcher rings,
             final ReplyReceiver replies,
-            final FeedReceiver feeds) {
+            final FeedReceiver feeds,
+            final Overload overload) {
         this.descriptor = descriptor;
         this.timing = config.timing();
         this.env = env;
@@ -132,6 +135,7 @@ public final class Node {
         this.rings = rings;
         this.replies = replies;
         this.feeds = feeds;
+        this.overload = overload;
         this.health = new NodeHealth(config.limits().failuresUntilSick());
         this.recovery = new NodeRecovery(health, timing.attemptTimeoutNs() / 2, env.nowNs());
         this.latency = metrics.node(descriptor.name());
@@ -564,7 +568,9 @@ public final class Node {
      * have been too short for any node, but many short ones in a row add up.
      */
     public void unanswered(final long sentNs, final long nowNs) {
-        if (health.unanswered(sentNs, nowNs) >= timing.attemptTimeoutNs()) {
+        // Long queues are no fault of a node, and its probes would add to them.
+        final long patienceNs = overload.isControlled() ? 2 * timing.requestTimeoutNs() : timing.attemptTimeoutNs();
+        if (health.unanswered(sentNs, nowNs) >= patienceNs) {
             failed("no answer within the attempt timeout");
         }
     }

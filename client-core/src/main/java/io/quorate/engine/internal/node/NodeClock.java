@@ -22,6 +22,8 @@ public final class NodeClock {
     /** A slower reply says too little of when the clock was read. */
     private static final long MAX_REPLY_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long ROUNDING_MS = 2;
+
     private final Env env;
     private volatile long heardNs;
     private long askedNs;
@@ -41,6 +43,12 @@ public final class NodeClock {
     }
 
     private synchronized void keep(final long wallMs, final long nowNs, final long replyNs) {
+        final long aheadMs = replyNs > MAX_REPLY_NS ? latestMs(nowNs, env.wallMs()) - wallMs + ROUNDING_MS : -1;
+        if (aheadMs >= 0 && aheadMs <= TimeUnit.NANOSECONDS.toMillis(replyNs) + 2 * ROUNDING_MS) {
+            // It agrees with a better reading. Without that, sets would need two phases just when the nodes are behind.
+            // A step of its clock within the reply's time shows only in the next quick reply.
+            return;
+        }
         nodeMs = wallMs;
         ownMs = env.wallMs();
         askedNs = nowNs - replyNs;

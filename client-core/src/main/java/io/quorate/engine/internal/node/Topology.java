@@ -64,14 +64,23 @@ public final class Topology {
 
     /** Whether so many nodes are unhealthy that some keys may lack a quorum of this size. */
     public boolean mayLackQuorum(final int quorum) {
+        return ring.replicaCount() - countUnhealthy() < quorum;
+    }
+
+    /** Whether so many nodes are healthy that some keys may have a quorum of this size. */
+    public boolean mayHaveQuorum(final int quorum) {
+        return nodes.length - countUnhealthy() >= quorum;
+    }
+
+    private int countUnhealthy() {
         int count = 0;
         for (final Node node : nodes) {
             count += node.isUnhealthy() ? 1 : 0;
         }
-        return ring.replicaCount() - count < quorum;
+        return count;
     }
 
-    /** The same for one key. */
+    /** Whether too few of a key's replicas are healthy. */
     public boolean lacksQuorum(final byte[] key, final int quorum) {
         final int ringSlot = ring.slotOf(ring.hash(key, 0, key.length));
         int healthy = 0;

@@ -10,6 +10,10 @@ import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
+import io.quorate.engine.internal.slot.WaitingCaller;
+import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.Flight;
+import io.quorate.engine.internal.window.Progress;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.internal.Agreement;
@@ -72,6 +76,7 @@ public final class ChunkSlot extends SendingSlot {
     private final ChunkKeys keys = new ChunkKeys();
     private final ChunkSends sends = new ChunkSends();
     private final Agreement agreement = new Agreement(rules);
+    private final Flight flight = new Flight();
     private final ChunkAnswer answer;
 
     /** For each key, the id of its successor. */
@@ -86,7 +91,7 @@ public final class ChunkSlot extends SendingSlot {
     private boolean hasDropped;
     private boolean isDisowned;
     private int permits;
-    private long latestBeginNs;
+    private @Nullable Progress progress;
 
     /** When keys without agreement are handed over. */
     private long handOverAtNs;
@@ -140,6 +145,7 @@ public final class ChunkSlot extends SendingSlot {
         hasDropped = false;
         isDisowned = false;
         handOverAtNs = keys.calledNs();
+        progress = WaitingCaller.progressOf(chunk);
         if (isTraced) {
             beginTraces(chunk);
         }
@@ -166,13 +172,15 @@ public final class ChunkSlot extends SendingSlot {
             if (isStartedByOwner()) {
                 answer.extendTo(extended(keys.deadlineNs(), elapsedNs()));
             }
-            latestBeginNs = OperationLimits.latestBeginNs(keys.deadlineNs() - timeoutNs, keys.deadlineNs());
-            if (verdict != Decision.NONE || shard.nowNs() - latestBeginNs > 0) {
+            final long latestBeginNs = OperationLimits.latestBeginNs(keys.deadlineNs() - timeoutNs, keys.deadlineNs());
+            window.limit().beforeStart(weight, shard.nowNs());
+            if (verdict != Decision.NONE || shard.nowNs() - latestBeginNs > 0 || exceedsWindow()) {
                 handOverAll(verdict);
             } else if (window.tryEnter(weight)) {
                 sendAll();
             } else {
                 isQueued = true;
+                ticket.describe(weight, keys.deadlineNs(), timeoutNs, progress);
                 awaitWindow();
             }
         } catch (final Throwable fault) {
@@ -181,9 +189,19 @@ public final class ChunkSlot extends SendingSlot {
         afterEvent();
     }
 
+    /** Under overload, so large a chunk sends its keys one by one. */
+    private boolean exceedsWindow() {
+        return window.limit().isControlled() && weight > window.limit().get();
+    }
+
     private void awaitWindow() {
         final long nowNs = shard.nowNs();
-        if (nowNs - latestBeginNs <= 0 && ticket.isAdmitted()) {
+        final long latestBeginNs = ticket.latestBeginNs();
+        if (ticket.isShed()) {
+            handOverAll(Decision.DEADLINE);
+        } else if (exceedsWindow()) {
+            handOverAll(Decision.NONE);
+        } else if (nowNs - latestBeginNs <= 0 && ticket.isAdmitted()) {
             isQueued = false;
             ticket.keepPermits();
             sendAll();
@@ -192,7 +210,7 @@ public final class ChunkSlot extends SendingSlot {
             handOverAll(Decision.NONE);
         } else {
             shard.wakeAt(this, nowNs + Math.min(setup.attemptTimeoutNs(), latestBeginNs + 1 - nowNs));
-            ticket.enqueue(weight, nowNs, latestBeginNs);
+            ticket.join(nowNs);
         }
     }
 
@@ -205,6 +223,7 @@ public final class ChunkSlot extends SendingSlot {
         final long nowNs = keys.calledNs() + elapsedNs();
         keys.prepare(setup, rules, request, keys.ring().replicaCount());
         sends.begin(keys.topology(), nowNs);
+        flight.begin(nowNs, keys.deadlineNs() - keys.calledNs(), weight, window.underWay());
         final boolean areAllHealthy = keys.topology().areAllHealthy();
         for (int key = 0; key < weight; key++) {
             if (keys.ring().formerReplicas(keys.ringSlot(key)) == 0 && (areAllHealthy || hasHealthyQuorum(key))) {
@@ -485,7 +504,7 @@ public final class ChunkSlot extends SendingSlot {
             if (answer.isAgreed(key)) {
                 final OperationSlot slot = handOver.prepare(keys, sends, key, null);
                 adopt(key, slot);
-                HandOver.replay(slot, shard, keys, sends, agreement, key);
+                HandOver.replay(slot, shard, keys, sends, agreement, flight, key);
             } else if (answer.isUndecided(key)) {
                 handOverUndecided(key, verdict);
             }
@@ -516,7 +535,7 @@ public final class ChunkSlot extends SendingSlot {
         }
         if (HandOver.isSent(sends, key)) {
             permits--;
-            HandOver.replay(slot, shard, keys, sends, agreement, key);
+            HandOver.replay(slot, shard, keys, sends, agreement, flight, key);
             if (verdict != Decision.NONE) {
                 slot.onAbandon(verdict);
             }
@@ -668,6 +687,14 @@ public final class ChunkSlot extends SendingSlot {
         }
     }
 
+    private void reportToWindow() {
+        if (permits > 0 && hasStragglerLimit && window.limit().wantsEnd(shard.nowNs())) {
+            flight.weight(permits);
+            flight.addBytes(keys.bytes());
+            window.limit().onEnd(AdaptiveLimit.End.ANSWERED, flight, shard.nowNs());
+        }
+    }
+
     private void retire() {
         try {
             leaveWindow();
@@ -691,6 +718,7 @@ public final class ChunkSlot extends SendingSlot {
         try {
             // Otherwise cancelling a burst in order would admit and send the rest of it.
             if (!hasDropped) {
+                reportToWindow();
                 leaveWindow();
             }
             if (sends.isAnyOpen()) {

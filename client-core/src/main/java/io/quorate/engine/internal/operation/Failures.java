@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.node.Reach;
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.ClockSkewException;
 import io.quorate.error.ErrorDetails;
@@ -225,7 +226,8 @@ final class Failures {
                 : " did not reach its quorum: ";
         return new QuorumNotMetException(
                 what + need + "needed " + state.needed() + " of " + facts.replicaCount() + " replicas, got "
-                        + state.got() + " (" + reason + ')' + after(facts) + list(details.answers())
+                        + state.got() + " (" + reason + ')' + after(facts)
+                        + (facts.isShed() ? ", because " + Overload.CAUSE : "") + list(details.answers())
                         + Reach.adviceOn(IntStream.range(0, facts.replicaCount())
                                 .mapToObj(facts::node)
                                 .toList()),

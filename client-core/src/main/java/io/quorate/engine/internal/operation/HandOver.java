@@ -6,6 +6,7 @@ import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.engine.internal.window.Flight;
 import io.quorate.quorum.internal.Agreement;
 import io.quorate.quorum.internal.Decision;
 import io.quorate.transport.ReplicaListener;
@@ -101,8 +102,9 @@ public final class HandOver {
             final ChunkKeys keys,
             final ChunkSends sends,
             final Agreement agreement,
+            final Flight flight,
             final int key) {
-        slot.replayStart(shard, keys.hash(key), sends.sentNs());
+        slot.replayStart(shard, keys.hash(key), sends.sentNs(), flight.underWay());
         for (int rest = sends.notApplied(key); rest != 0; rest &= rest - 1) {
             slot.state().surelyNotApplied(Integer.numberOfTrailingZeros(rest), 0);
         }

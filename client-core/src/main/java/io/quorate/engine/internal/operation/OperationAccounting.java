@@ -9,6 +9,7 @@ import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.ReplyMedian;
 import io.quorate.engine.internal.slot.Traffic;
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.error.ClockSkewException;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.NoNodesException;
@@ -48,6 +49,7 @@ public final class OperationAccounting {
     private final GuardedListener listener;
     private final CurrentTopology topology;
     private final Copies copies;
+    private final Overload overload;
     private final ReplyMedian median;
 
     public OperationAccounting(
@@ -57,7 +59,9 @@ public final class OperationAccounting {
             final ClientMetrics metrics,
             final GuardedListener listener,
             final CurrentTopology topology,
-            final Copies copies) {
+            final Copies copies,
+            final Overload overload) {
+        this.overload = overload;
         this.env = env;
         this.stamps = stamps;
         this.metrics = metrics;
@@ -108,6 +112,11 @@ public final class OperationAccounting {
             }
             listener.onFailure(kind, 0, error);
         }
+    }
+
+    /** Counts an operation that has waited for the send window in vain. */
+    public void notSent() {
+        overload.noteNotSent();
     }
 
     /** Counts special kinds of sends. {@link Traffic} counts all of them. */

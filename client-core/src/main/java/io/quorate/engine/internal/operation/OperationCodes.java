@@ -32,7 +32,7 @@ public final class OperationCodes {
     }
 
     /** A phase is only a part of a caller's operation, so it is not counted, traced or limited as one. */
-    static boolean isPhase(final byte operation) {
+    public static boolean isPhase(final byte operation) {
         return operation == ATOMIC_GET || operation == ATOMIC_WRITE;
     }
 }

@@ -15,6 +15,9 @@ interface OperationFacts {
     /** Whether the operation is still queued for the send window, and so has sent nothing. */
     boolean isQueued();
 
+    /** Whether it has waited for the send window in vain. */
+    boolean isShed();
+
     Node node(int replica);
 
     LastFailures failures();

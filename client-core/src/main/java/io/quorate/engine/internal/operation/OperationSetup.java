@@ -73,6 +73,10 @@ public final class OperationSetup {
         return Math.max(replication.get().readQuorum(), replication.get().writeQuorum());
     }
 
+    int smallestQuorum() {
+        return Math.min(replication.get().readQuorum(), replication.get().writeQuorum());
+    }
+
     long attemptTimeoutNs() {
         return config.timing().attemptTimeoutNs();
     }

@@ -16,6 +16,8 @@ import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.slot.WaitingCaller;
+import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.Flight;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -61,6 +63,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     private final SlotPool<OperationSlot> slots;
 
+    private final SendWindow window;
     private final SendWindow.Ticket ticket;
 
     private final AdmissionGate gate;
@@ -79,6 +82,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private final OutgoingRequest request = new OutgoingRequest(state);
     private final LastFailures failures = new LastFailures();
     private final Sends sends = new Sends();
+    private final Flight flight = new Flight();
     private final Replicas replicas = new Replicas();
     private byte operation;
 
@@ -89,6 +93,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     /** Whether the machine has not begun, because the send window was full. */
     private boolean isQueued;
+
+    /** Whether it reached its shard too late to begin, which is no fault of the cluster. Only valid while it is queued. */
+    private boolean cameLate;
 
     private boolean hasPermit;
 
@@ -139,6 +146,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
         this.gate = gate;
 
+        this.window = window;
         this.ticket = newTicket(window);
 
         this.topology = topology;
@@ -279,14 +287,20 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
                     OperationLimits.latestBeginNs(request.finalDeadlineNs() - timeoutNs, request.finalDeadlineNs());
             isQueued = verdict != Decision.NONE;
             if (isQueued) {
+                cameLate = false;
                 state.abandon(verdict, this);
             } else if (mayBegin(latestBeginNs)) {
                 begin();
             } else {
                 isQueued = true;
                 needsFullReset = true;
-                wakeAt(Math.min(setup.attemptTimeoutNs(), request.finalDeadlineNs() - beginNs) + beginNs);
-                ticket.enqueue(1, state.nowNs(), latestBeginNs);
+                cameLate = state.nowNs() - latestBeginNs > 0 && !window.limit().isClusterBehind();
+                ticket.describe(1, request.finalDeadlineNs(), timeoutNs, WaitingCaller.progressOf(attachment));
+                // Under overload, very many waiters share their ticks.
+                wakeAt((beginNs + setup.attemptTimeoutNs())
+                        | (window.limit().isControlled() ? Shard.COARSE_TICK_MASK_NS : 0));
+                wakeAt(request.finalDeadlineNs());
+                ticket.join(state.nowNs());
             }
         } catch (final Throwable fault) {
             lookAgainAfter(fault);
@@ -301,6 +315,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     }
 
     private boolean takePermit() {
+        window.limit().beforeStart(1, state.nowNs());
         hasPermit = shard.reserves().tryTakePermit();
         return hasPermit;
     }
@@ -326,14 +341,26 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             state.abandon(Decision.CANCELLED, this);
             return;
         }
-        queuedNs = elapsedNs();
+        noteBegin(window.underWay());
+        if (window.limit().isControlled() && outlook().givesUpPermit(window.limit())) {
+            leaveWindow();
+        }
         if (state.isPlanned()) {
             state.postponeHedge(queuedNs);
         }
         machine.begin(state, this);
     }
 
+    private void noteBegin(final int underWay) {
+        queuedNs = elapsedNs();
+        flight.begin(state.nowNs(), request.finalDeadlineNs() - beginNs, 1, underWay);
+    }
+
     private void tickInQueue() {
+        if (ticket.isShed()) {
+            state.abandon(Decision.DEADLINE, this);
+            return;
+        }
         if (ticket.isTooLate(state.nowNs())) {
             ticket.leave(state.nowNs());
         } else if (ticket.isAdmitted() || mayBypassWindow()) {
@@ -341,17 +368,23 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             begin();
             return;
         } else {
-            ticket.rejoin(state.nowNs());
+            ticket.join(state.nowNs());
             // The interval between checks doubles, since a burst may queue very many operations.
             wakeAt((state.nowNs() + elapsedNs()) | Shard.COARSE_TICK_MASK_NS);
         }
         state.awaitBegin(this);
     }
 
-    /** Whether this operation has a quorum of healthy replicas, while others that fill the send window may not. */
     private boolean mayBypassWindow() {
-        return Objects.requireNonNull(topology.get()).mayLackQuorum(setup.largestQuorum())
-                && replicas.count() - replicas.countUnhealthy() >= state.needed();
+        return outlook().bypasses(window.limit());
+    }
+
+    private KeyOutlook outlook() {
+        return KeyOutlook.of(
+                Objects.requireNonNull(topology.get()),
+                setup.smallestQuorum(),
+                setup.largestQuorum(),
+                replicas.count() - replicas.countUnhealthy() >= state.needed());
     }
 
     /** Releases the slot without an operation, if preparing or starting it has failed. */
@@ -369,13 +402,13 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     }
 
     /** In place of {@link #onStart}: begins the machine at the time of the chunk's sends, without sending. */
-    void replayStart(final Shard owner, final long newKeyHash, final long sentNs) {
+    void replayStart(final Shard owner, final long newKeyHash, final long sentNs, final int underWay) {
         shard = owner;
         keyHash = newKeyHash;
         isQueued = false;
         hasPermit = handler != null;
         state.nowNs(sentNs);
-        queuedNs = elapsedNs();
+        noteBegin(underWay);
         isReplaying = true;
         try {
             machine.begin(state, this);
@@ -895,6 +928,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             shard.reserves().leave(accountedBytes);
         }
         try {
+            if (answered != null && operation <= OperationCodes.DELETE) {
+                reportToWindow(decision);
+            }
             // A cancelled operation does not release its permit here. Otherwise cancelling a burst in order would admit
             // and send the rest of it.
             if (decision != Decision.CANCELLED) {
@@ -914,6 +950,22 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         if (answered != null && isCountedHere && (listener.isSilent() || right.tryTake(right.read()))) {
             answer(answered, view, attachment);
+        }
+    }
+
+    private AdaptiveLimit.@Nullable End endOfFailure() {
+        return state.nowNs() - request.finalDeadlineNs() >= 0 ? outlook().ofTimeout() : AdaptiveLimit.End.FAILED;
+    }
+
+    private void reportToWindow(final int decision) {
+        if (isShed()) {
+            accounting.notSent();
+        } else if (!isQueued && decision != Decision.CANCELLED && window.limit().wantsEnd(state.nowNs())) {
+            final AdaptiveLimit.End end = decision == Decision.OK ? AdaptiveLimit.End.ANSWERED : endOfFailure();
+            if (end != null) {
+                flight.addBytes(accountedBytes + view.valueLength());
+                window.limit().onEnd(end, flight, state.nowNs());
+            }
         }
     }
 
@@ -1057,6 +1109,11 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     @Override
     public boolean isQueued() {
         return isQueued;
+    }
+
+    @Override
+    public boolean isShed() {
+        return isQueued && !cameLate && state.decision() == Decision.DEADLINE;
     }
 
     @Override

@@ -187,11 +187,26 @@ public final class PhaseStart {
         return capable > current.ring().replicaCount(ringSlot) / 2;
     }
 
-    /** Whether a further round may begin. In an outage it always may, or keys without a majority would block the others. */
+    /** How many rounds the send window has at its full size. */
+    public int capacity() {
+        return topology.get() == null ? 0 : window.capacity() / RECORDS_PER_ROUND;
+    }
+
+    public KeyOutlook outlookOf(final byte[] key) {
+        final Topology current = topology.get();
+        if (current == null) {
+            return KeyOutlook.NONE_SERVED;
+        }
+        final int majority = setup.confirmCount(OperationCodes.ATOMIC_WRITE, current.ring());
+        return KeyOutlook.of(
+                current, majority, majority, !current.mayLackQuorum(majority) || !current.lacksQuorum(key, majority));
+    }
+
+    /** Whether the full window has space for a further round. In an outage it has, or keys without a majority would block the others. */
     public boolean hasCapacityBeside(final int rounds) {
         final Topology current = topology.get();
         return current == null
-                || rounds < window.capacity() / RECORDS_PER_ROUND
+                || rounds < capacity()
                 || current.mayLackQuorum(setup.confirmCount(OperationCodes.ATOMIC_WRITE, current.ring()));
     }
 

@@ -6,6 +6,7 @@ import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Repairs.Repair;
 import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.internal.OperationState;
@@ -33,6 +34,7 @@ public final class ReadRepairer implements Repairs {
 
     private final OperationSetup setup;
     private final OperationAccounting accounting;
+    private final Overload overload;
     private final ClientMetrics metrics;
     private final GuardedListener listener;
 
@@ -45,6 +47,7 @@ public final class ReadRepairer implements Repairs {
             final SlotPool<OperationSlot> slots,
             final OperationSetup setup,
             final OperationAccounting accounting,
+            final Overload overload,
             final ClientMetrics metrics,
             final GuardedListener listener) {
         this.queue = queue;
@@ -55,6 +58,7 @@ public final class ReadRepairer implements Repairs {
         this.slots = slots;
         this.setup = setup;
         this.accounting = accounting;
+        this.overload = overload;
         this.metrics = metrics;
         this.listener = listener;
     }
@@ -78,9 +82,9 @@ public final class ReadRepairer implements Repairs {
         queue.ended(repair);
     }
 
-    /** Starts as many repairs as the rate limit allows. */
+    /** Starts as many repairs as the rate limit allows. They wait for the end of an overload. */
     public void run(final long nowNs) {
-        Repair next = queue.poll(nowNs);
+        Repair next = overload.isShedding() ? null : queue.poll(nowNs);
         while (next != null) {
             try {
                 begin(next);

@@ -3,6 +3,7 @@ package io.quorate.engine.internal.read;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.ReadFanOut;
@@ -44,6 +45,7 @@ public final class ReadPlanner {
     private final String zone;
     private final Env env;
     private final ClientMetrics metrics;
+    private final Overload overload;
     private final ValueSizes sizes;
     private final HedgeBudget budget = new HedgeBudget();
     private final HedgeDelay smallDelay;
@@ -55,11 +57,12 @@ public final class ReadPlanner {
 
     private volatile boolean hasPlannedLarge;
 
-    public ReadPlanner(final EngineConfig config, final Env env, final ClientMetrics metrics) {
+    public ReadPlanner(final EngineConfig config, final Env env, final ClientMetrics metrics, final Overload overload) {
         this.fanOut = config.reads().fanOut();
         this.zone = config.reads().zone();
         this.env = env;
         this.metrics = metrics;
+        this.overload = overload;
         this.sizes = new ValueSizes(config.reads().largeValueBytes());
         this.smallDelay = new HedgeDelay(config.timing().attemptTimeoutNs());
         this.largeDelay = new HedgeDelay(config.timing().attemptTimeoutNs());
@@ -231,7 +234,7 @@ public final class ReadPlanner {
 
     /** Whether a late get may hedge; see {@link io.quorate.quorum.internal.Effects#mayHedge}. */
     public boolean mayHedge(final boolean isLastChance) {
-        final boolean hedges = budget.take(metrics.value(Counter.GETS)) || isLastChance;
+        final boolean hedges = (!overload.isShedding() && budget.take(metrics.value(Counter.GETS))) || isLastChance;
         metrics.increment(hedges ? Counter.HEDGES : Counter.HEDGES_DENIED);
         return hedges;
     }

@@ -11,6 +11,7 @@ import io.quorate.engine.internal.node.RingWatcher;
 import io.quorate.engine.internal.node.StoreId;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.metrics.ClientMetrics;
@@ -45,6 +46,7 @@ public final class RingManager implements RingWatcher {
 
     private final EngineConfig config;
     private final Env env;
+    private final Overload overload;
     private final ClientMetrics metrics;
     private final GuardedListener listener;
     private final CurrentTopology topology;
@@ -82,6 +84,7 @@ public final class RingManager implements RingWatcher {
             final EngineConfig config,
             final CurrentReplication replication,
             final Env env,
+            final Overload overload,
             final ClientMetrics metrics,
             final GuardedListener listener,
             final CurrentTopology topology,
@@ -90,6 +93,7 @@ public final class RingManager implements RingWatcher {
             final Runnable onRingChanged) {
         this.config = config;
         this.env = env;
+        this.overload = overload;
         this.metrics = metrics;
         this.listener = listener;
         this.topology = topology;
@@ -189,6 +193,9 @@ public final class RingManager implements RingWatcher {
 
     private long ringTimeoutNs() {
         final EngineConfig.Timing timing = config.timing();
+        if (overload.isControlled()) {
+            return Math.max(timing.requestTimeoutNs(), EngineConfig.Timing.DEFAULT.attemptTimeoutNs());
+        }
         if (!config.start().allowsSlowRing()) {
             return timing.attemptTimeoutNs();
         }
@@ -283,7 +290,7 @@ public final class RingManager implements RingWatcher {
             toAsk.add(new Ask(node, asks.enter(false, env.nowNs())));
         }
         if (toAsk.isEmpty()) {
-            trust.refreshFailed("no node is connected");
+            trust.refreshFailed("no node is connected", false);
         }
         if (trust.isFailing()) {
             // All members that this client knows may have left meanwhile, and be down. The user's servers may know
@@ -355,7 +362,8 @@ public final class RingManager implements RingWatcher {
             return new RingHealth(false, "not connected yet: " + problem, null, 0, 0, 0, 0, 0);
         }
         final Replication own = replication.get();
-        return trust.health(topology.get(), Math.max(own.readQuorum(), own.writeQuorum()), env.nowNs());
+        return trust.health(
+                topology.get(), Math.max(own.readQuorum(), own.writeQuorum()), overload.isServedSlowly(), env.nowNs());
     }
 
     /** Null while there is no ring. */
@@ -412,7 +420,7 @@ public final class RingManager implements RingWatcher {
                 refreshSoon();
             }
         } else if (inVain) {
-            trust.refreshFailed(node.name() + ": " + problem);
+            trust.refreshFailed(node.name() + ": " + problem, overload.isServedSlowly());
         }
         finishStart(env.nowNs());
     }

@@ -46,6 +46,7 @@ final class RingTrust {
     /** What operators should know of the whole cluster, or null. */
     private @Nullable String clusterWarning;
 
+    private boolean isLastFailureExcused;
     private boolean isClockBehind;
 
     RingTrust(final Env env, final ClientMetrics metrics, final GuardedListener listener) {
@@ -112,10 +113,12 @@ final class RingTrust {
         failuresInRow = 0;
     }
 
-    void refreshFailed(final String cause) {
+    /** Refreshes time out while nodes answer late. That harms no health, since those answers confirm the epoch. */
+    void refreshFailed(final String cause, final boolean isServedSlowly) {
         metrics.increment(Counter.RING_REFRESH_FAILURES);
         synchronized (this) {
             failuresInRow++;
+            isLastFailureExcused = isServedSlowly;
             lastFailure = cause;
         }
     }
@@ -141,16 +144,17 @@ final class RingTrust {
         problems.remove(node);
     }
 
-    synchronized RingHealth health(final @Nullable Topology topology, final int quorum, final long nowNs) {
+    synchronized RingHealth health(
+            final @Nullable Topology topology, final int quorum, final boolean isServedSlowly, final long nowNs) {
         if (topology == null) {
             return new RingHealth(false, "no ring yet", null, 0, 0, 0, 0, failuresInRow);
         }
         final long agoNs = nowNs - lastSuccessNs;
         String why = problems.isEmpty() ? null : problems.values().iterator().next();
-        if (why == null && failuresInRow >= FAILURES_UNTIL_UNHEALTHY) {
+        if (why == null && !isLastFailureExcused && failuresInRow >= FAILURES_UNTIL_UNHEALTHY) {
             why = failuresInRow + " refreshes in a row failed: " + lastFailure;
         }
-        if (why == null && agoNs > STALE_NS) {
+        if (why == null && !isServedSlowly && agoNs > STALE_NS) {
             why = "last confirmed " + TimeUnit.NANOSECONDS.toSeconds(agoNs) + " s ago, more than "
                     + TimeUnit.NANOSECONDS.toSeconds(STALE_NS) + " s";
         }

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.OperationCancelledException;
@@ -39,6 +40,7 @@ public final class AdmissionGate {
     private static final long OPERATION_MASK = (1L << OPERATION_BITS) - 1;
 
     private static final int REPAIR_SHARE = 4;
+    private static final String OVERLOAD_ADVICE = Overload.CAUSE + ": slow down";
 
     private final int maxOperations;
     private final long maxBytes;
@@ -53,6 +55,7 @@ public final class AdmissionGate {
     private final CountDownLatch started = new CountDownLatch(1);
 
     private volatile Credit[] credits = {};
+    private @Nullable Overload overload;
     private volatile boolean isOpen = true;
     private volatile Supplier<@Nullable String> startProblem = () -> null;
 
@@ -66,6 +69,11 @@ public final class AdmissionGate {
         this.maxOperations = maxOperations;
         this.maxBytes = maxBytes;
         this.env = env;
+    }
+
+    /** Before the client is shared. */
+    public void explainBy(final Overload newOverload) {
+        overload = newOverload;
     }
 
     // ---- the client's start
@@ -187,12 +195,14 @@ public final class AdmissionGate {
                     "the client is not connected yet" + (problem == null ? "" : ": " + problem),
                     ErrorDetails.TRANSIENT);
         }
+        final boolean isOverload = overload != null && overload.explainsRefusal();
         final long refused = refusedCounts;
         if (wait == AdmissionState.TOO_LATE || refused == 0) {
             return new OverloadedException(
                     "the call was not started: its timeout had passed when thread "
                             + Thread.currentThread().getName()
-                            + " got its turn; use fewer calling threads, or raise the timeout",
+                            + " got its turn; "
+                            + (isOverload ? OVERLOAD_ADVICE : "use fewer calling threads, or raise the timeout"),
                     ErrorDetails.TRANSIENT);
         }
         final String limit = (refused & OPERATION_MASK) > maxOperations
@@ -200,8 +210,8 @@ public final class AdmissionGate {
                 : "keys and values in flight would have " + (refused >> OPERATION_BITS)
                         + " bytes, above the limit of maxInFlightBytes=" + maxBytes;
         return new OverloadedException(
-                "the client is full: " + limit + (wait == null ? "" : ", until the call's deadline")
-                        + "; slow down, or raise the limit",
+                "the client is full: " + limit + (wait == null ? "" : ", until the call's deadline") + "; "
+                        + (isOverload ? OVERLOAD_ADVICE : "slow down, or raise the limit"),
                 ErrorDetails.TRANSIENT);
     }
 

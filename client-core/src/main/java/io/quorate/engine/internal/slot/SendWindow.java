@@ -1,8 +1,9 @@
 package io.quorate.engine.internal.slot;
 
+import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.Progress;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +12,12 @@ import org.jspecify.annotations.Nullable;
  * <p>The connections' own queues cannot do this. They drain at different speeds, so at its deadline a write would have
  * left one of them and be in doubt. One that waits here is surely not applied.
  *
+ * <p>Its size is the lower of a fixed capacity and an {@link AdaptiveLimit}. A chunk needs only one free permit below the latter.
+ *
  * <p><b>Threads.</b> Thread-safe. Takes a lock only while operations wait, and starts none under it.
  * <b>Allocation.</b> None.
  */
-public final class SendWindow {
+public final class SendWindow implements AdaptiveLimit.Load {
 
     /*
      * No wake-up is lost: a waiter joins the queue and then looks for a permit, and an operation returns its permit
@@ -26,27 +29,60 @@ public final class SendWindow {
     private static final int QUEUED = 1;
     private static final int ADMITTED = 2;
 
-    private final IntSupplier capacity;
+    /** What the window reads of its client. */
+    public interface Client {
+        /** It may change at any time. */
+        int capacity();
+
+        /** How many shards are stuck while others are free. */
+        default int stuckCount() {
+            return 0;
+        }
+
+        /** How many operations have ended so far. */
+        default long endedCount() {
+            return 0;
+        }
+    }
+
+    private final Client client;
+    private final AdaptiveLimit limit;
     private final AtomicInteger admitted = new AtomicInteger();
     private volatile @Nullable Ticket first;
     private @Nullable Ticket last;
     private boolean isClosed;
 
-    /** The capacity may change at any time. */
-    public SendWindow(final IntSupplier capacity) {
-        this.capacity = capacity;
+    public SendWindow(final Client client, final AdaptiveLimit.Settings settings, final long nowNs) {
+        this.client = client;
+        this.limit = new AdaptiveLimit(settings, 1, this, nowNs);
     }
 
     /**
-     * Creates the ticket of a slot. {@code onAdmitted} runs on any thread, even when the ticket has left by then.
+     * Creates the ticket of a slot. {@code onTurn} runs when it is admitted or shed: on any thread, even when it has left by then.
      * A ticket is passed over while it {@code isStuck}, since it would never return its permit.
      */
-    public Ticket newTicket(final Runnable onAdmitted, final BooleanSupplier isStuck) {
-        return new Ticket(onAdmitted, isStuck);
+    public Ticket newTicket(final Runnable onTurn, final BooleanSupplier isStuck) {
+        return new Ticket(onTurn, isStuck);
     }
 
+    @Override
     public int capacity() {
-        return capacity.getAsInt();
+        // Each stuck shard may hold all permits that there were.
+        return (int) Math.min(Integer.MAX_VALUE, (long) client.capacity() << client.stuckCount());
+    }
+
+    public AdaptiveLimit limit() {
+        return limit;
+    }
+
+    @Override
+    public int underWay() {
+        return admitted.get();
+    }
+
+    @Override
+    public long endedCount() {
+        return client.endedCount();
     }
 
     /** Admits no more waiters. They would begin just before the client closes, and end in doubt. */
@@ -54,7 +90,8 @@ public final class SendWindow {
         isClosed = true;
     }
 
-    boolean hasWaiters() {
+    @Override
+    public boolean hasWaiters() {
         return first != null;
     }
 
@@ -70,8 +107,9 @@ public final class SendWindow {
     }
 
     private boolean take(final int permits) {
-        final int limit = capacity.getAsInt();
-        for (int count = admitted.get(); count + permits <= limit; count = admitted.get()) {
+        final int adaptive = client.stuckCount() == 0 ? limit.get() : AdaptiveLimit.NONE;
+        final int highest = Math.min(capacity() - permits, adaptive - 1);
+        for (int count = admitted.get(); count <= highest; count = admitted.get()) {
             if (admitted.compareAndSet(count, count + permits)) {
                 return true;
             }
@@ -81,21 +119,30 @@ public final class SendWindow {
 
     private void admitWaiters(final long nowNs) {
         while (first != null) {
-            final Ticket ticket = admitFirst(nowNs);
+            final Ticket ticket = nextTurn(nowNs);
             if (ticket == null) {
                 return;
             }
-            ticket.onAdmitted.run();
+            ticket.onTurn.run();
         }
     }
 
-    private synchronized @Nullable Ticket admitFirst(final long nowNs) {
+    private synchronized @Nullable Ticket nextTurn(final long nowNs) {
         for (Ticket ticket = first; ticket != null; ticket = first) {
-            if (nowNs - ticket.latestNs > 0 || ticket.isStuck.getAsBoolean()) {
+            if (limit.isTooLate(nowNs, ticket.deadlineNs, ticket.timeoutNs, ticket.progress)) {
+                unlink(ticket);
+                if (limit.isControlled() || !ticket.isTooLate(nowNs)) {
+                    ticket.isShed = true;
+                    return ticket;
+                }
+            } else if (ticket.isStuck.getAsBoolean()) {
                 unlink(ticket);
             } else if (!isClosed && take(ticket.permits)) {
                 unlink(ticket);
                 ticket.state = ADMITTED;
+                if (ticket.progress != null) {
+                    ticket.progress.noteBegun();
+                }
                 return ticket;
             } else {
                 break;
@@ -105,7 +152,7 @@ public final class SendWindow {
     }
 
     private synchronized void append(final Ticket ticket) {
-        if (ticket.state != OUTSIDE) {
+        if (ticket.state != OUTSIDE || ticket.isShed) {
             return;
         }
         ticket.state = QUEUED;
@@ -139,7 +186,7 @@ public final class SendWindow {
 
     /** The place of an operation that has found the window full. One thread at a time calls it. */
     public final class Ticket {
-        private final Runnable onAdmitted;
+        private final Runnable onTurn;
         private final BooleanSupplier isStuck;
 
         /** Whether it has joined the queue, so that other threads may change its state under the window's lock. */
@@ -147,27 +194,37 @@ public final class SendWindow {
 
         private int state = OUTSIDE;
         private int permits;
-        private long latestNs;
+        private long deadlineNs;
+        private long timeoutNs;
+        private @Nullable Progress progress;
+        private volatile boolean isShed;
         private @Nullable Ticket previous;
         private @Nullable Ticket next;
 
-        private Ticket(final Runnable onAdmitted, final BooleanSupplier isStuck) {
-            this.onAdmitted = onAdmitted;
+        private Ticket(final Runnable onTurn, final BooleanSupplier isStuck) {
+            this.onTurn = onTurn;
             this.isStuck = isStuck;
         }
 
-        /** Joins the queue. After {@code newLatestNs} it is passed over. */
-        public void enqueue(final int newPermits, final long nowNs, final long newLatestNs) {
-            isShared = true;
+        /** Comes before an operation's first {@link #join}. */
+        public void describe(
+                final int newPermits,
+                final long newDeadlineNs,
+                final long newTimeoutNs,
+                final @Nullable Progress newProgress) {
             permits = newPermits;
-            latestNs = newLatestNs;
-            append(this);
-            admitWaiters(nowNs);
+            deadlineNs = newDeadlineNs;
+            timeoutNs = newTimeoutNs;
+            progress = newProgress;
+            isShed = false;
         }
 
-        /** Joins once more if it was passed over, and uses capacity that has been added. */
-        public void rejoin(final long nowNs) {
-            enqueue(permits, nowNs, latestNs);
+        /** Joins the queue unless it is there, and uses capacity that has been added. */
+        public void join(final long nowNs) {
+            isShared = true;
+            limit.onWaiter(progress, nowNs);
+            append(this);
+            admitWaiters(nowNs);
         }
 
         public boolean isAdmitted() {
@@ -182,8 +239,17 @@ public final class SendWindow {
             state = OUTSIDE;
         }
 
+        public long latestBeginNs() {
+            return limit.latestBeginNs(deadlineNs, timeoutNs);
+        }
+
         public boolean isTooLate(final long nowNs) {
-            return nowNs - latestNs > 0;
+            return nowNs - latestBeginNs() > 0;
+        }
+
+        /** Whether an overload has left it too little time. It then fails at once, which frees its slot. */
+        public boolean isShed() {
+            return isShed;
         }
 
         /** Leaves the queue, or returns the permits. Does nothing if it has neither. */

@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.slot;
 
+import io.quorate.engine.internal.window.Progress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,5 +65,14 @@ public class WaitingCaller {
             return true;
         }
         return false;
+    }
+
+    /** Null unless it is a part of a batch, or of a watch. */
+    public @Nullable Progress progress() {
+        return null;
+    }
+
+    public static @Nullable Progress progressOf(final @Nullable Object attachment) {
+        return attachment instanceof WaitingCaller caller ? caller.progress() : null;
     }
 }

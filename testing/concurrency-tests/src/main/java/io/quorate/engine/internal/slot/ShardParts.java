@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Gauges;
@@ -12,7 +13,7 @@ import java.util.List;
 final class ShardParts {
     static final Env ENV = new StillEnv(() -> {});
     static final AdmissionGate IN_FLIGHT = new AdmissionGate(1, 1, ENV);
-    static final SendWindow WINDOW = new SendWindow(() -> 1);
+    static final SendWindow WINDOW = new SendWindow(() -> 1, new AdaptiveLimit.Settings(1, false), 0);
     static final ClientMetrics METRICS = new ClientMetrics(new NoGauges());
     static final GuardedListener LISTENER = new GuardedListener(ClientListener.NONE, METRICS);
 

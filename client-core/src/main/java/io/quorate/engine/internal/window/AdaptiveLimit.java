@@ -1,0 +1,313 @@
+package io.quorate.engine.internal.window;
+
+import io.quorate.quorum.internal.OperationLimits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How many operations may be under way, judged by how long they wait for their quorums. It has three stages.
+ *
+ * <ol>
+ *   <li><b>Open,</b> while some answers are prompt. It sets no limit, so a slow minority of nodes changes nothing.
+ *   <li><b>Bounded,</b> once none is. A pause, a longer route and a slow disk all look like the start of an overload, so the limit
+ *       does not fall. It only keeps the load from growing beyond what the nodes have shown that they answer within a timeout.
+ *   <li><b>Controlled,</b> once the delay keeps rising, or an operation times out. {@link DelayControl} then shortens the nodes' queues.
+ * </ol>
+ *
+ * <p><b>Threads.</b> Thread-safe. While it is open, an operation costs a comparison at its start and at its end.
+ * <b>Allocation.</b> One object for each overload.
+ */
+public final class AdaptiveLimit {
+    /** The limit while it is open. */
+    public static final int NONE = Integer.MAX_VALUE;
+
+    /** An answer is prompt within this share of the timeout, beyond the usual round trip. */
+    private static final int PROMPT_SHARE = 16;
+
+    private static final int CHECKS_PER_PROMPT = 8;
+    private static final int SILENT_TIMEOUTS = 3;
+    private static final int LOWEST_BOUND = 4;
+    /** The bound rises by at most so much for each answer. */
+    private static final int BOUND_STEP = 3;
+
+    /** What it limits. The methods take no lock, and any thread calls them. */
+    public interface Load {
+        /** The full size of the window. */
+        int capacity();
+
+        int underWay();
+
+        boolean hasWaiters();
+
+        /** How many operations have ended so far. */
+        long endedCount();
+    }
+
+    /** How an operation that was sent has ended. */
+    public enum End {
+        ANSWERED,
+        /** Before its deadline. It has left the window, but its delay may be no round trip. */
+        FAILED,
+        TIMED_OUT,
+        /** It has timed out, and too few of its replicas are healthy. */
+        NO_QUORUM
+    }
+
+    /** The client's request timeout, which is the scale of all delays, and whether the limit adapts at all. */
+    public record Settings(long timeoutNs, boolean isAdaptive) {}
+
+    private final Settings settings;
+    private final int phases;
+    private final Load load;
+    private final long promptNs;
+    private final UsualDelay usual;
+    private final RecentEnds recent;
+    private final DelayTrend trend;
+
+    private volatile int limit = NONE;
+    private volatile long openUntilNs;
+    private volatile long nextCheckNs;
+    private volatile long progressNs;
+    /** The time that a waiter needs for each phase; 0 unless the limit is controlled. */
+    private volatile long neededNs;
+
+    /** Whether an operation has failed under this control. Until then waiters take their chance, since the peak may be short. */
+    private volatile boolean hasFailed;
+
+    private @Nullable DelayControl control;
+    private int firstBound;
+    private long boundNs;
+    private long endedNs;
+    private long answeredNs;
+    private volatile long lateAnswerNs;
+    private long promptAnswerNs;
+    private volatile long answerDelayNs;
+    private long pressedNs;
+
+    /** An operation usually reports as many ends as it has {@code phases}. */
+    public AdaptiveLimit(final Settings settings, final int phases, final Load load, final long nowNs) {
+        this.settings = settings;
+        this.phases = phases;
+        this.load = load;
+        this.promptNs = settings.timeoutNs() / PROMPT_SHARE;
+        this.usual = new UsualDelay(promptNs, settings.timeoutNs() / 4, horizonOf(settings.timeoutNs()));
+        this.recent = new RecentEnds(horizonOf(settings.timeoutNs()), nowNs);
+        this.trend = new DelayTrend(promptNs);
+        this.openUntilNs = nowNs;
+        this.progressNs = nowNs - settings.timeoutNs();
+        this.nextCheckNs = nowNs;
+        this.lateAnswerNs = nowNs - SILENT_TIMEOUTS * settings.timeoutNs();
+        this.answeredNs = nowNs;
+        this.promptAnswerNs = nowNs;
+    }
+
+    /** The bound is what the nodes can answer in this time. */
+    private static long horizonOf(final long timeoutNs) {
+        return timeoutNs - timeoutNs / 4;
+    }
+
+    public int get() {
+        return limit;
+    }
+
+    /** Whether calls wait, or answers are late. */
+    public boolean isClusterBehind() {
+        return limit != NONE || load.hasWaiters();
+    }
+
+    /** Whether the nodes answer late, and are not just silent. The queues at the start of an overload take a while to drain. */
+    boolean isServedSlowly(final long nowNs) {
+        return nowNs - lateAnswerNs < (isControlled() ? SILENT_TIMEOUTS : 1) * settings.timeoutNs();
+    }
+
+    public boolean isControlled() {
+        return neededNs != 0;
+    }
+
+    /** A waiter that only this limit holds back gets more time, since the full window would have sent it. */
+    public long latestBeginNs(final long deadlineNs, final long timeoutNs) {
+        return limit != NONE && limit < load.capacity() && !(hasFailed && isControlled())
+                ? deadlineNs - timeoutNs / 8
+                : OperationLimits.latestBeginNs(deadlineNs - timeoutNs, deadlineNs);
+    }
+
+    /** An operation begins to wait. */
+    public void onWaiter(final @Nullable Progress progress, final long nowNs) {
+        if (progress != null && isControlled()) {
+            progressNs = nowNs;
+        }
+    }
+
+    /**
+     * Whether a waiter has too little time left to begin. Under overload, each reaches the front at its last moment. So while batches or
+     * watches wait, new work must have more time left than begun work. Otherwise a batch would get only its first keys through.
+     */
+    public boolean isTooLate(
+            final long nowNs, final long deadlineNs, final long timeoutNs, final @Nullable Progress progress) {
+        if (nowNs - latestBeginNs(deadlineNs, timeoutNs) > 0
+                || (isControlled() && deadlineNs - nowNs < Math.min(timeoutNs / 4, phases * answerDelayNs))) {
+            noteFailure(timeoutNs);
+            return true;
+        }
+        final long ownNs = phases * neededNs;
+        final long restNs = nowNs - progressNs < settings.timeoutNs() ? timeoutNs / 4 : 0;
+        // Some wait is always allowed, so that a permit finds a waiter.
+        final long firstNs = Math.min(ownNs + restNs, timeoutNs - timeoutNs / 8);
+        return ownNs != 0
+                && hasFailed
+                && deadlineNs - nowNs
+                        < (progress != null && progress.hasBegun() ? Math.min(firstNs - restNs, ownNs / 2) : firstNs);
+    }
+
+    /** Comes before an operation of so many keys asks for the limit. */
+    public void beforeStart(final int weight, final long nowNs) {
+        if (nowNs - openUntilNs > 0 && settings.isAdaptive() && !isControlled()) {
+            withoutPromptAnswer(weight, nowNs);
+        }
+    }
+
+    private synchronized void withoutPromptAnswer(final int weight, final long nowNs) {
+        if (control != null || nowNs - openUntilNs <= 0) {
+            return;
+        }
+        // So few are no load. A quiet client must keep its full window for a burst.
+        if (load.underWay() <= LOWEST_BOUND / 2 && !load.hasWaiters()) {
+            open(nowNs);
+        } else if (limit == NONE) {
+            firstBound =
+                    Math.max(Math.max(LOWEST_BOUND, load.underWay() + weight), recent.count(load.endedCount(), nowNs));
+            limit = firstBound;
+            boundNs = nowNs;
+        }
+    }
+
+    private void open(final long nowNs) {
+        limit = NONE;
+        openUntilNs = nowNs + usual.ns() + promptNs;
+        recent.note(load.endedCount(), nowNs);
+    }
+
+    /** Whether it needs {@link #onEnd}. While answers are prompt, a few of them tell enough. */
+    public boolean wantsEnd(final long nowNs) {
+        return nowNs - nextCheckNs >= 0 && settings.isAdaptive();
+    }
+
+    /** Takes the end of an operation or phase. */
+    public synchronized void onEnd(final End end, final Flight flight, final long nowNs) {
+        final long delayNs = flight.delayNs(nowNs);
+        if (end == End.ANSWERED) {
+            answeredNs = nowNs;
+            answerDelayNs = delayNs;
+            if (delayNs > promptNs) {
+                lateAnswerNs = nowNs;
+            }
+            promptAnswerNs = usual.isPrompt(delayNs) ? nowNs : promptAnswerNs;
+            usual.lowerTo(control == null ? flight.distanceNs(nowNs) : delayNs);
+        }
+        endedNs = nowNs;
+        final boolean isInTime = end == End.ANSWERED || end == End.FAILED;
+        if (control != null) {
+            final boolean isLate = control.onEnd(isInTime, flight, nowNs);
+            pressedNs = isLate || isPressing() ? nowNs : pressedNs;
+            follow(control);
+            tick(nowNs);
+        } else if (isInTime) {
+            onAnswer(flight, delayNs, nowNs);
+        } else if (showsOverload(end, flight, delayNs, nowNs)) {
+            beginControl(Math.max(delayNs, answerDelayNs), nowNs);
+        }
+        if (!isInTime) {
+            noteFailure(flight.timeoutNs());
+        }
+    }
+
+    /** An operation has run out of time. */
+    public void noteFailure(final long timeoutNs) {
+        if (!hasFailed && !isHurried(timeoutNs)) {
+            hasFailed = true;
+        }
+    }
+
+    /** Such a call also fails in a pause that the others outlast. */
+    private boolean isHurried(final long timeoutNs) {
+        return timeoutNs < settings.timeoutNs() / 2;
+    }
+
+    private void onAnswer(final Flight flight, final long delayNs, final long nowNs) {
+        final DelayTrend.Finding finding = trend.add(flight, delayNs);
+        final boolean holdsCallsBack = limit != NONE && load.hasWaiters() && load.underWay() >= limit / 2;
+        if (!holdsCallsBack) {
+            usual.observe(flight.distanceNs(nowNs), nowNs);
+        }
+        if (usual.isPrompt(delayNs) && !holdsCallsBack) {
+            open(nowNs);
+            // An answer that is nearly late vouches for a shorter time.
+            openUntilNs = nowNs + usual.ns() + promptNs - Math.max(0, delayNs - usual.ns()) / 2;
+            nextCheckNs = nowNs + promptNs / CHECKS_PER_PROMPT;
+        } else if (limit != NONE) {
+            onAnswerWithinBound(finding, flight, delayNs, nowNs);
+        }
+    }
+
+    private void onAnswerWithinBound(
+            final DelayTrend.Finding finding, final Flight flight, final long delayNs, final long nowNs) {
+        final long horizonNs = horizonOf(Math.max(flight.timeoutNs(), settings.timeoutNs()));
+        // The queue of a burst rises too, but nothing adds to it.
+        final boolean keepsSending = flight.sentNs() - boundNs > promptNs || isPressing();
+        if (finding == DelayTrend.Finding.RISING && keepsSending && delayNs > usual.ns() + horizonNs / 2) {
+            beginControl(delayNs, nowNs);
+        } else if (finding == DelayTrend.Finding.LEVEL
+                && !usual.isPrompt(delayNs)
+                && flight.sentNs() - boundNs < delayNs) {
+            usual.set(delayNs);
+            open(nowNs);
+        } else {
+            // By Little's law, the nodes have served what was under way within this delay.
+            final double proven = (double) flight.underWay() * horizonNs / delayNs / phases;
+            limit = (int) Math.max(firstBound, Math.min(proven, (double) limit + BOUND_STEP * flight.weight()));
+        }
+    }
+
+    private void beginControl(final long delayNs, final long nowNs) {
+        hasFailed = false;
+        usual.lowerTo(settings.timeoutNs() / 4);
+        control = new DelayControl(settings.timeoutNs(), usual, load.underWay(), delayNs, nowNs);
+        pressedNs = nowNs;
+        follow(control);
+    }
+
+    private boolean showsOverload(final End end, final Flight flight, final long delayNs, final long nowNs) {
+        final long timeoutNs = settings.timeoutNs();
+        final long silenceNs = nowNs - answeredNs;
+        final boolean isOutage = end == End.NO_QUORUM && silenceNs > timeoutNs / 2;
+        final boolean isHurried = isHurried(flight.timeoutNs()) && Math.min(silenceNs, nowNs - openUntilNs) < timeoutNs;
+        final boolean areOthersPrompt = nowNs - promptAnswerNs < timeoutNs / 2;
+        final boolean hasLoad = load.underWay() >= LOWEST_BOUND || load.hasWaiters();
+        return limit != NONE && hasLoad && !usual.isPrompt(delayNs) && !isOutage && !isHurried && !areOthersPrompt;
+    }
+
+    private boolean isPressing() {
+        return load.hasWaiters() && load.underWay() >= limit - 1;
+    }
+
+    private void follow(final DelayControl present) {
+        limit = present.limit();
+        neededNs = present.neededNs();
+    }
+
+    /** Opens a controlled limit that has held nothing back, and seen nothing late, for a timeout. */
+    synchronized void tick(final long nowNs) {
+        if (control != null && nowNs - endedNs > settings.timeoutNs() && isPressing()) {
+            // Only calls with a longer timeout can hang for so long. They must not keep all others out.
+            endedNs = nowNs;
+            control.raiseTo(load.underWay() + 1);
+            follow(control);
+        }
+        if (control != null && nowNs - pressedNs > settings.timeoutNs() && !isPressing()) {
+            control = null;
+            neededNs = 0;
+            // The calls that were not sent prove no capacity.
+            recent.restart(load.endedCount(), nowNs);
+            open(nowNs);
+        }
+    }
+}

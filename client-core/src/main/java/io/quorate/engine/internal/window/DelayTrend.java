@@ -1,0 +1,59 @@
+package io.quorate.engine.internal.window;
+
+/**
+ * Tells a growing queue from other delays, by a series of answers. A queue raises the delay step by step. A pause raises it once, and then
+ * it falls. Distance keeps it level, however much is sent. Not thread-safe.
+ */
+final class DelayTrend {
+    private static final int RISING_STEPS = 3;
+    private static final int LEVEL_LOAD_FACTOR = 3;
+
+    enum Finding {
+        NOTHING,
+        RISING,
+        LEVEL
+    }
+
+    private final long stepNs;
+    private long stepDelayNs;
+    private int steps;
+
+    // The first of the answers that have all had about the same delay.
+    private long levelDelayNs;
+    private long levelSentNs;
+    private int levelUnderWay = Integer.MAX_VALUE;
+
+    DelayTrend(final long stepNs) {
+        this.stepNs = stepNs;
+    }
+
+    Finding add(final Flight flight, final long delayNs) {
+        final boolean isLevel = addToLevel(flight, delayNs);
+        if (addToSteps(delayNs)) {
+            return Finding.RISING;
+        }
+        return isLevel ? Finding.LEVEL : Finding.NOTHING;
+    }
+
+    private boolean addToSteps(final long delayNs) {
+        if (delayNs >= stepDelayNs + stepNs) {
+            stepDelayNs = delayNs;
+            return ++steps >= RISING_STEPS;
+        }
+        if (delayNs < stepDelayNs - stepDelayNs / 3) {
+            stepDelayNs = delayNs;
+            steps = 0;
+        }
+        return false;
+    }
+
+    private boolean addToLevel(final Flight flight, final long delayNs) {
+        if (Math.abs(delayNs - levelDelayNs) > stepNs / 2 || flight.underWay() <= levelUnderWay) {
+            levelDelayNs = delayNs;
+            levelSentNs = flight.sentNs();
+            levelUnderWay = flight.underWay();
+            return false;
+        }
+        return flight.underWay() > LEVEL_LOAD_FACTOR * levelUnderWay && flight.sentNs() - levelSentNs >= stepNs / 2;
+    }
+}

@@ -1,0 +1,52 @@
+package io.quorate.engine.internal.window;
+
+/** How long an answer takes without a queue. It falls at once, and rises only to a delay that stays level. Not thread-safe. */
+final class UsualDelay {
+    private final long toleranceNs;
+    private final long highestObservedNs;
+    private final long periodNs;
+    private long usualNs;
+
+    private boolean hasPeriod;
+    private long periodBeganNs;
+    private long lowestInPeriodNs;
+    private long highestInPeriodNs;
+
+    /** A queue that grows slowly looks level too, so {@link #observe} believes no more than {@code highestObservedNs}. */
+    UsualDelay(final long toleranceNs, final long highestObservedNs, final long periodNs) {
+        this.toleranceNs = toleranceNs;
+        this.highestObservedNs = highestObservedNs;
+        this.periodNs = periodNs;
+    }
+
+    long ns() {
+        return usualNs;
+    }
+
+    boolean isPrompt(final long delayNs) {
+        return delayNs <= usualNs + toleranceNs;
+    }
+
+    void lowerTo(final long delayNs) {
+        usualNs = Math.min(usualNs, delayNs);
+    }
+
+    void set(final long delayNs) {
+        usualNs = delayNs;
+    }
+
+    void observe(final long delayNs, final long nowNs) {
+        lowestInPeriodNs = Math.min(lowestInPeriodNs, delayNs);
+        highestInPeriodNs = Math.max(highestInPeriodNs, delayNs);
+        if (hasPeriod && nowNs - periodBeganNs < periodNs) {
+            return;
+        }
+        if (hasPeriod && highestInPeriodNs <= lowestInPeriodNs + toleranceNs) {
+            usualNs = Math.max(usualNs, Math.min(lowestInPeriodNs, highestObservedNs));
+        }
+        hasPeriod = true;
+        periodBeganNs = nowNs;
+        lowestInPeriodNs = delayNs;
+        highestInPeriodNs = delayNs;
+    }
+}
