@@ -10,6 +10,7 @@ import io.quorate.engine.internal.QuorumEngine;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Counter;
 import io.quorate.testkit.SeededRandom;
+import io.quorate.validation.KeyValuePolicy;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,21 @@ final class ClientProcess {
         this.process = process;
         this.newParts = newParts;
         this.name = process.name();
+    }
+
+    /** The same process with other options, before its start. */
+    ClientProcess with(final KeyValuePolicy policy, final EngineConfig.Limits limits) {
+        final EngineConfig other = new EngineConfig(
+                config.seeds(),
+                config.ring(),
+                config.readQuorum(),
+                config.writeQuorum(),
+                config.consistency(),
+                policy,
+                config.timing(),
+                limits,
+                config.reads());
+        return new ClientProcess(other, protocol, process, newParts);
     }
 
     String name() {

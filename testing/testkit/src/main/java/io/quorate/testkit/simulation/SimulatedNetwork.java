@@ -35,6 +35,11 @@ final class SimulatedNetwork {
             carriesHeldRequests = false;
         }
 
+        /** Adds this much to every round trip. */
+        void setDistance(final long roundTripNs) {
+            distanceNs = roundTripNs / 2;
+        }
+
         int client() {
             return client;
         }
@@ -112,7 +117,7 @@ final class SimulatedNetwork {
     /** Adds this much to every round trip of a client. */
     void setDistance(final int client, final long roundTripNs) {
         for (int node = 0; node < nodeCount; node++) {
-            route(client, node).distanceNs = roundTripNs / 2;
+            route(client, node).setDistance(roundTripNs);
         }
     }
 

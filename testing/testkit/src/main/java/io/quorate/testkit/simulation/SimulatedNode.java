@@ -113,6 +113,7 @@ final class SimulatedNode {
     /** The process that currently answers at this address instead of the node, if any. */
     private @Nullable ForeignNode foreignNode;
 
+    private @Nullable Bottleneck bottleneck;
     private boolean up = true;
     private boolean slow;
     private boolean isOverloaded;
@@ -432,6 +433,14 @@ final class SimulatedNode {
         connections.forEach(connection -> connection.breakSoon(cause));
     }
 
+    /** From now on, the requests of clients take time, one after the other. */
+    void limitCapacity(final Bottleneck.Costs costs) {
+        if (bottleneck == null) {
+            bottleneck = new Bottleneck(process, costs, (request, sink) -> serveHere(request, isOverloaded, sink));
+        }
+        bottleneck.setCosts(costs);
+    }
+
     /** Turns slow service on or off. */
     void slow(final boolean newSlow) {
         slow = newSlow;
@@ -444,6 +453,8 @@ final class SimulatedNode {
         } else if (ignoresConditions && PrepareCondition.of(request) != null) {
             final TestRequest read = TestRequest.of(request.kind(), request.key(), request.value(), Version.NONE);
             serve(read.withRingEpoch(request.ringEpoch()).withRoster(request.roster()), overloaded, sink);
+        } else if (bottleneck != null) {
+            bottleneck.add(request, sink);
         } else {
             serveHere(request, overloaded || isOverloaded, sink);
         }

@@ -1,0 +1,268 @@
+package io.quorate.testkit.simulation;
+
+import io.quorate.call.internal.BatchEntries;
+import io.quorate.call.internal.BatchTimeout;
+import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.PlainBatch;
+import io.quorate.engine.internal.EngineConfig;
+import io.quorate.engine.internal.Protocol;
+import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.error.Outcome;
+import io.quorate.error.QuorateException;
+import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.Ttl;
+import io.quorate.testkit.SeededRandom;
+import io.quorate.validation.KeyValuePolicy;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+
+/** Simulated nodes of limited capacity, and clients with default options whose calls do not wait for each other. */
+final class LoadedCluster {
+    static final long SEED = Long.getLong("quorate.overload.seed", 1);
+    static final long MS = 1_000_000;
+    static final long SECOND = 1_000 * MS;
+    static final int BATCH_KEYS = 8;
+    private static final int READ_KEYS = 20;
+
+    enum Job {
+        GET,
+        PUT,
+        SET,
+        UPDATE,
+        BATCH
+    }
+
+    /** In rising order: a batch has the worst result of its keys. */
+    enum Result {
+        SUCCEEDED,
+        NOT_APPLIED,
+        IN_DOUBT
+    }
+
+    record Call(int client, Job job, long beganNs, long endedNs, Result result) {}
+
+    final SimulatedWorld world = new SimulatedWorld(SEED, null);
+    final SimulatedCluster cluster;
+    final List<ClientProcess> clients = new ArrayList<>();
+    final List<Call> ended = new ArrayList<>();
+    byte[] value = new byte[16];
+    long timeoutNs = Crowd.TIMEOUT_NS;
+    int tries = 1;
+
+    private final List<Calls> calls = new ArrayList<>();
+    private final SeededRandom random = world.random("load");
+    private int keyCount;
+    private int openCount;
+
+    LoadedCluster(final int nodeCount, final int clientCount, final IntPredicate isAdaptive) {
+        final SimulationOptions options = SimulationOptions.builder(SEED)
+                .quorums(3, 2, 2)
+                .spareNodes(nodeCount - 3)
+                .load(clientCount, 1, 1, 1)
+                .minDelayNs(MS / 4)
+                .maxSkewMs(0)
+                .faults(EnumSet.noneOf(FaultClass.class))
+                .build()
+                .withEventLoops(2);
+        final KeyValuePolicy policy = KeyValuePolicy.binary(256, 1 << 20);
+        cluster = new SimulatedCluster(world, options, List.of(), policy, EngineConfig.Reads.DEFAULT, Protocol.QUORATE);
+        for (final ClientProcess client : cluster.newCrowd(MS / 2)) {
+            clients.add(client.with(policy, limits(isAdaptive.test(clients.size()))));
+        }
+        run(2 * SECOND);
+        clients.forEach(client -> client.start(() -> {}));
+        run(SECOND);
+        // Background repair would take most of the run time.
+        cluster.peerNetwork().routes().forEach(route -> route.cut(true, true, 1));
+        clients.forEach(client -> calls.add(client.calls(128)));
+    }
+
+    private static EngineConfig.Limits limits(final boolean isAdaptive) {
+        final EngineConfig.Limits usual = EngineConfig.Limits.DEFAULT;
+        return new EngineConfig.Limits(
+                usual.maxInFlight(),
+                usual.maxInFlightBytes(),
+                usual.maxLingering(),
+                usual.maxPendingRepairs(),
+                usual.repairsPerSecond(),
+                usual.failuresUntilSick(),
+                isAdaptive);
+    }
+
+    void limitCapacity(final long requestNs, final long byteNs) {
+        cluster.nodes().forEach(node -> node.limitCapacity(new Bottleneck.Costs(requestNs, byteNs)));
+    }
+
+    void setDistance(final long roundTripNs) {
+        cluster.network().routes().forEach(route -> route.setDistance(roundTripNs));
+    }
+
+    void run(final long ns) {
+        world.runUntil(world.nowNs() + ns);
+    }
+
+    void awaitCalls() {
+        cluster.runUntil("all calls have ended", 600 * SECOND, () -> openCount == 0);
+    }
+
+    long count(final Predicate<Call> condition) {
+        return ended.stream().filter(condition).count();
+    }
+
+    /** Writes the keys that gets read. */
+    void preload() {
+        for (int i = 0; i < READ_KEYS; i++) {
+            call(0, Job.PUT);
+        }
+        awaitCalls();
+    }
+
+    /** Lets all clients together start so many calls a second, at random times, and runs for that long. */
+    void offer(final Job job, final double rate, final long forNs) {
+        for (int client = 0; client < clients.size(); client++) {
+            offer(client, job, rate / clients.size(), world.nowNs() + forNs);
+        }
+        run(forNs);
+    }
+
+    void offer(final int client, final Job job, final double rate, final long untilNs) {
+        // Each gap is its mean, give or take a half, so that a load which fits also does so at low rates.
+        world.after((long) ((0.5 + random.fraction()) * SECOND / rate), () -> {
+            if (world.nowNs() < untilNs) {
+                clients.get(client).process().run(() -> call(client, job));
+                offer(client, job, rate, untilNs);
+            }
+        });
+    }
+
+    /** One caller in a closed loop. */
+    void repeat(final int client, final Job job, final long untilNs) {
+        record(client, job, begin(client, job), result -> {
+            if (world.nowNs() < untilNs) {
+                clients.get(client).process().after(1, () -> repeat(client, job, untilNs));
+            }
+        });
+    }
+
+    void call(final int client, final Job job) {
+        call(client, job, tries);
+    }
+
+    private void call(final int client, final Job job, final int triesLeft) {
+        record(client, job, begin(client, job), result -> {
+            if (result != Result.SUCCEEDED && triesLeft > 1) {
+                call(client, job, triesLeft - 1);
+            }
+        });
+    }
+
+    void putAll(final int client, final int size) {
+        record(client, Job.BATCH, batch(client, size), result -> {});
+    }
+
+    private void record(
+            final int client, final Job job, final CompletableFuture<Result> future, final Consumer<Result> next) {
+        final long beganNs = world.nowNs();
+        openCount++;
+        final var unused = future.thenAccept(result -> {
+            openCount--;
+            ended.add(new Call(client, job, beganNs, world.nowNs(), result));
+            next.accept(result);
+        });
+    }
+
+    AtomicEngine atomic(final int client) {
+        return clients.get(client).engine().part(AtomicEngine.class);
+    }
+
+    private CompletableFuture<Result> begin(final int client, final Job job) {
+        return switch (job) {
+            case GET -> plain(client, OperationKind.GET, key(random.below(READ_KEYS)), new byte[0]);
+            case PUT -> plain(client, OperationKind.PUT, key(keyCount++), value);
+            case SET -> change(client, Changes.set(value, Ttl.of(300_000)));
+            case UPDATE -> change(client, Changes.update(old -> value, Ttl.NONE, written -> null));
+            case BATCH -> batch(client, BATCH_KEYS);
+        };
+    }
+
+    static byte[] key(final int number) {
+        return ("row/" + number).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private CompletableFuture<Result> plain(
+            final int client, final OperationKind kind, final byte[] key, final byte[] written) {
+        return calls.get(client)
+                .begin(kind, key, written, false, timeoutNs, null, view -> true)
+                .handle((done, error) -> resultOf(error));
+    }
+
+    private CompletableFuture<Result> change(final int client, final Change change) {
+        return Crowd.call(atomic(client), key(keyCount++), change, timeoutNs).handle((done, error) -> resultOf(error));
+    }
+
+    private static Result resultOf(final Throwable error) {
+        if (error == null) {
+            return Result.SUCCEEDED;
+        }
+        return ((QuorateException) error).outcome() == Outcome.NOT_APPLIED ? Result.NOT_APPLIED : Result.IN_DOUBT;
+    }
+
+    private CompletableFuture<Result> batch(final int client, final int size) {
+        final Entries entries = new Entries(keyCount, size);
+        keyCount += size;
+        final BatchTimeout timeout = new BatchTimeout(timeoutNs, BatchTimeout.Scope.EACH_KEY);
+        return new PlainBatch<>(calls.get(client), OperationKind.PUT, entries, view -> true, timeout, null).start();
+    }
+
+    private final class Entries implements BatchEntries<Boolean, Result> {
+        private final int first;
+        private final int size;
+        private Result worst = Result.SUCCEEDED;
+
+        Entries(final int first, final int size) {
+            this.first = first;
+            this.size = size;
+        }
+
+        @Override
+        public int size() {
+            return size;
+        }
+
+        @Override
+        public long length(final int index) {
+            return (long) key(index).length + value.length;
+        }
+
+        @Override
+        public byte[] key(final int index) {
+            return LoadedCluster.key(first + index);
+        }
+
+        @Override
+        public byte[] value(final int index) {
+            return value;
+        }
+
+        @Override
+        public void succeeded(final int index, final Boolean result) {}
+
+        @Override
+        public void failed(final int index, final QuorateException error) {
+            worst = resultOf(error).compareTo(worst) > 0 ? resultOf(error) : worst;
+        }
+
+        @Override
+        public Result result() {
+            return worst;
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.quorate.testkit.simulation;
+
+import static io.quorate.testkit.simulation.LoadedCluster.MS;
+import static io.quorate.testkit.simulation.LoadedCluster.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.engine.internal.QuorumEngine;
+import io.quorate.metrics.Counter;
+import io.quorate.metrics.OperationKind;
+import io.quorate.testkit.simulation.LoadedCluster.Job;
+import io.quorate.testkit.simulation.LoadedCluster.Result;
+import io.quorate.testkit.simulation.Peak.Twist;
+import io.quorate.testkit.simulation.Peak.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** More load than the nodes can take. {@code -Dquorate.overload.seed} chooses the seed. */
+@Tag("slow")
+@ExtendWith(QuietLogs.class)
+final class PeakTest {
+    static List<Peak> peaks() {
+        final List<Peak> all = new ArrayList<>();
+        for (final Job job : Job.values()) {
+            for (final double factor : List.of(1.5, 3.0, 10.0)) {
+                for (final Twist twist : List.of(Twist.NONE, Twist.DEAD_REPLICA, Twist.RETRIES)) {
+                    Stream.of(1, 8, 64).forEach(clients -> Stream.of(Values.values())
+                            .forEach(values -> all.add(new Peak(clients, factor, job, values, twist))));
+                }
+                all.add(new Peak(8, factor, job, Values.SMALL, Twist.FIVE_NODES));
+                all.add(new Peak(8, factor, job, Values.SMALL, Twist.DISTANCE));
+            }
+        }
+        return all;
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("peaks")
+    void shouldServeItsCapacityWhenTheLoadIsHigher(final Peak peak) {
+        final Peak.Figures figures = peak.run();
+        final String report = peak + " with seed " + LoadedCluster.SEED + ": " + figures;
+        System.out.println(report);
+        assertTrue(figures.hold(), report);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PUT", "UPDATE", "BATCH"})
+    void shouldServeItsCapacityWhenEightClientsOfferThreeTimesAsMuch(final Job job) {
+        shouldServeItsCapacityWhenTheLoadIsHigher(new Peak(8, 3, job, Values.LARGE, Twist.NONE));
+    }
+
+    @Test
+    void shouldCollapseWhenTheWindowIsFixed() {
+        final Peak.Figures figures = new Peak(8, 1.5, Job.PUT, Values.LARGE, Twist.FIXED_WINDOW).run();
+
+        assertTrue(figures.served() < 0.1 && figures.lostLeases() == 8, "seed " + LoadedCluster.SEED + ": " + figures);
+    }
+
+    @Test
+    void shouldServeEveryKindOfCallWhenTheyShareAClient() {
+        final LoadedCluster load = new LoadedCluster(3, 1, client -> true);
+        load.limitCapacity(3 * MS, 0);
+        final long untilNs = load.world.nowNs() + 14 * SECOND;
+        Stream.of(Job.values()).forEach(job -> load.offer(0, job, job == Job.BATCH ? 30 : 200, untilNs));
+        load.run(6 * SECOND);
+        load.ended.clear();
+        load.world.runUntil(untilNs);
+
+        for (final Job job : Job.values()) {
+            final long served = load.count(call -> call.job() == job && call.result() == Result.SUCCEEDED);
+            assertTrue(
+                    20 * served > load.count(call -> call.job() == job),
+                    served + " of " + job + ", seed " + LoadedCluster.SEED);
+        }
+    }
+
+    @Test
+    void shouldKeepItsFeedAndItsHealthWhenItIsOverloaded() {
+        final LoadedCluster load = new LoadedCluster(3, 2, client -> true);
+        final ClientProcess busy = load.clients.get(0);
+        final QuorumEngine engine = busy.engine();
+        final List<Long> notices = new ArrayList<>();
+        NearReader.watch(busy, Crowd.KEY, false, state -> notices.add(load.world.nowNs()));
+        load.limitCapacity(10 * MS, 0);
+        load.run(SECOND);
+        final long gaps = engine.metrics().value(Counter.FEED_GAPS);
+        load.offer(0, Job.PUT, 1_000, load.world.nowNs() + 16 * SECOND);
+        load.run(6 * SECOND);
+
+        final String seed = "seed " + LoadedCluster.SEED;
+        for (int i = 0; i < 4; i++) {
+            notices.clear();
+            final var unused = NearReader.write(load.clients.get(1), OperationKind.PUT, Crowd.KEY);
+            load.run(2 * SECOND);
+            assertTrue(!notices.isEmpty() && engine.ringHealth().healthy(), seed);
+            assertTrue(engine.metrics().gauges().sendWindow() < 50, seed);
+        }
+        load.run(10 * SECOND);
+
+        assertEquals(gaps, engine.metrics().value(Counter.FEED_GAPS), seed);
+        assertEquals(1_024, engine.metrics().gauges().sendWindow(), seed);
+        assertEquals(
+                load.count(call -> call.result() == Result.NOT_APPLIED),
+                engine.metrics().value(Counter.NOT_SENT),
+                seed);
+    }
+}
