@@ -6,6 +6,7 @@ import io.quorate.bench.atomic.AtomicComparison;
 import io.quorate.bench.jobs.FleetComparison;
 import io.quorate.bench.jobs.JobComparison;
 import io.quorate.bench.jobs.MemoryPerKey;
+import io.quorate.bench.overload.OverloadComparison;
 import io.quorate.bench.peers.NewProcesses;
 import io.quorate.bench.peers.PauseComparison;
 import io.quorate.bench.peers.PeerComparison;
@@ -41,6 +42,7 @@ final class Measurements implements AutoCloseable {
             case TRIPS -> new JobComparison(program(), rounds).roundTrips();
             case MEMORY -> new MemoryPerKey(program(), rounds.equals(Rounds.SMOKE) ? 10_000 : 1_000_000).measure();
             case PAUSES -> new PauseComparison(program(), rounds).measure();
+            case OVERLOAD -> OverloadComparison.measure(program(), rounds);
             case CLUSTERS -> new PeerComparison(program(), rounds).clusters();
             case DELAY -> new PeerComparison(program(), rounds).delayed();
             case PEERS -> new PeerComparison(program(), rounds).withAll(root.resolve(CASSANDRA));

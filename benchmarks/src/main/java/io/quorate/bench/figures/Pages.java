@@ -32,6 +32,7 @@ final class Pages {
             new Block(PERFORMANCE, "wait", Part.HEADLINE, JobFigures::replicatedWrites),
             new Block(PERFORMANCE, Part.FLEET, FleetTable::of),
             new Block(PERFORMANCE, Part.PAUSES, Tables::pauses),
+            new Block(PERFORMANCE, Part.OVERLOAD, OverloadFigures::table),
             new Block(PERFORMANCE, Part.TRIPS, JobFigures::roundTrips),
             new Block(PERFORMANCE, Part.MEMORY, JobFigures::memory),
             new Block(PERFORMANCE, "kills", Part.CLUSTERS, Tables::kills),
@@ -90,6 +91,9 @@ final class Pages {
         }
         if (Files.exists(Part.PAUSES.file(results))) {
             files.put(PAUSE_CHART, RowChart.draw(PAUSE_TEXT, Tables.pausedGets(Row.read(Part.PAUSES.file(results)))));
+        }
+        if (Files.exists(Part.OVERLOAD.file(results))) {
+            files.put("docs/" + OverloadFigures.CHART, OverloadFigures.chart(Row.read(Part.OVERLOAD.file(results))));
         }
         return files;
     }

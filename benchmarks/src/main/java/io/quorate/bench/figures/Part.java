@@ -15,6 +15,7 @@ enum Part {
     TRIPS(""),
     MEMORY(""),
     PAUSES(""),
+    OVERLOAD(""),
     CLUSTERS(""),
     DELAY(""),
     YCSB(""),

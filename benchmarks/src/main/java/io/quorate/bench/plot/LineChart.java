@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Lines over named places of the horizontal axis, on a logarithmic vertical one. */
-final class LineChart {
+public final class LineChart {
 
     private static final int LABEL_Y = 18;
     private static final int MARGIN = 30;
@@ -17,7 +17,8 @@ final class LineChart {
     private final Map<Double, String> places = new LinkedHashMap<>();
     private final Map<String, List<double[]>> lines = new LinkedHashMap<>();
 
-    LineChart(final String title, final String unit, final String caption) {
+    /** Has no lines yet. */
+    public LineChart(final String title, final String unit, final String caption) {
         this.title = title;
         this.unit = unit;
         this.caption = caption;
@@ -30,7 +31,7 @@ final class LineChart {
      * @param label of the place
      * @param y more than 0
      */
-    void add(final String name, final double x, final String label, final double y) {
+    public void add(final String name, final double x, final String label, final double y) {
         places.put(x, label);
         lines.computeIfAbsent(name, any -> new ArrayList<>()).add(new double[] {x, y});
     }
@@ -40,7 +41,8 @@ final class LineChart {
         return places.size() > 1;
     }
 
-    String draw() {
+    /** {@return the SVG} */
+    public String draw() {
         double lowest = Double.MAX_VALUE;
         double highest = 0;
         for (final List<double[]> line : lines.values()) {
