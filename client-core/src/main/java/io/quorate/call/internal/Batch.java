@@ -91,6 +91,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
     // Set before the first key starts.
     private boolean isAccepted;
+    private AdmissionState firstAdmission = AdmissionState.FIRST;
     private TraceSource traces = TraceSource.NONE;
     private @Nullable BlockedCaller caller;
 
@@ -155,6 +156,8 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         }
         if (caller != null) {
             caller.awaitPermits();
+        } else if (entries.size() <= calls.batchConcurrency() && calls.gate().refusesBatch(entries.size())) {
+            firstAdmission = AdmissionState.REFUSED;
         }
         pump();
         return this;
@@ -261,7 +264,8 @@ public abstract class Batch<T, R> extends CallFuture<R> {
                 ? 1
                 : now.startsKeys() ? deadlineNs - nowNs : 0;
         // What a caller has got by waiting for capacity is for one key.
-        final boolean isFreeToChoose = leftNs > 0 && now == RUNNING && order.isInOrder();
+        final boolean isFreeToChoose =
+                leftNs > 0 && now == RUNNING && order.isInOrder() && firstAdmission != AdmissionState.REFUSED;
         final boolean mayPostpone = isFreeToChoose && postponesKeys();
         final Offer offer =
                 isFreeToChoose && !mayPostpone ? offer(index, window.places(), freePlaces, leftNs) : Offer.DECLINED;
@@ -306,7 +310,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     private boolean tryBegin(
             final Single single, final byte[] key, final byte[] value, final long leftNs, final BatchStage now) {
         final boolean hasOwnKeys = !window.isEmpty();
-        single.admissionState(now instanceof BatchStage.Resumed resumed ? resumed.admission() : AdmissionState.FIRST);
+        single.admissionState(now instanceof BatchStage.Resumed resumed ? resumed.admission() : firstAdmission);
         single.bytes = (long) key.length + value.length;
         single.lastNumber = window.enter(1, single.bytes);
         single.begin(key, value, leftNs);

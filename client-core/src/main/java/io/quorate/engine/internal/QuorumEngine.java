@@ -226,7 +226,16 @@ public final class QuorumEngine implements Engine {
         this.watches = new KeyWatches(env, feeds, copyReads);
 
         // Nodes and their ring.
-        this.rings = new RingManager(
+        this.rings = newRings(config);
+        this.heartbeat =
+                new Heartbeat(shards, rings, repairer, reads, atomic, batches, feeds, watches, overload, listener, env);
+        this.watchdog = new Watchdog(shards.stuck(), atomic, heartbeat, gate, stuckThreads, env);
+
+        makeSlots(setup, retryBudget, reads, accounting);
+    }
+
+    private RingManager newRings(final EngineConfig config) {
+        return new RingManager(
                 config,
                 replication,
                 env,
@@ -248,10 +257,13 @@ public final class QuorumEngine implements Engine {
                         overload),
                 start::longestTimeoutNs,
                 shards::onRingChanged);
-        this.heartbeat =
-                new Heartbeat(shards, rings, repairer, reads, atomic, batches, feeds, watches, overload, listener, env);
-        this.watchdog = new Watchdog(shards.stuck(), atomic, heartbeat, gate, stuckThreads, env);
+    }
 
+    private void makeSlots(
+            final OperationSetup setup,
+            final RetryBudget retryBudget,
+            final ReadPlanner reads,
+            final OperationAccounting accounting) {
         slots.makeSlotsWith(index -> new OperationSlot(
                 index,
                 slots,

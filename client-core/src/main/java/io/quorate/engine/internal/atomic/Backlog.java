@@ -1,6 +1,6 @@
 package io.quorate.engine.internal.atomic;
 
-import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.Shedding;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Chain;
 import io.quorate.quorum.internal.atomic.Proposal;
@@ -21,14 +21,14 @@ final class Backlog {
     private final Env env;
     private final Mailbox mailbox;
     private final Answers answers;
-    private final AdaptiveLimit limit;
+    private final Shedding shedding;
     private final Chain<Proposal> calls = new Chain<>();
 
     /** One for all calls, since a burst of timers with the same deadline is slow on a wheel. */
     private Timers.@Nullable Timer timer;
 
-    Backlog(final Env env, final Mailbox mailbox, final Answers answers, final AdaptiveLimit limit) {
-        this.limit = limit;
+    Backlog(final Env env, final Mailbox mailbox, final Answers answers, final Shedding shedding) {
+        this.shedding = shedding;
         this.env = env;
         this.mailbox = mailbox;
         this.answers = answers;
@@ -62,7 +62,7 @@ final class Backlog {
     }
 
     private long latestBeginNs(final AtomicCall call) {
-        return limit.latestBeginNs(call.deadlineNs(), call.timeoutNs());
+        return shedding.latestBeginNs(call.deadlineNs(), call.timeoutNs());
     }
 
     private void wakeAt(final long atNs) {
@@ -82,7 +82,7 @@ final class Backlog {
             next = call.next();
             if (nowNs - latestBeginNs(call) >= 0) {
                 calls.remove(call);
-                limit.noteFailure(call.timeoutNs());
+                shedding.onFailure(call.timeoutNs());
                 answers.failUnsent(call);
             } else {
                 leftNs = Math.min(leftNs, latestBeginNs(call) - nowNs);

@@ -78,7 +78,7 @@ final class KeyDrivers {
         this.mailbox = new Mailbox(env, this::proceed, onFault);
         this.answers = newAnswers.apply(mailbox);
         this.window = new RoundWindow(settings, phases, this::hasWaiters, env.nowNs());
-        this.backlog = new Backlog(env, mailbox, answers, window.limit);
+        this.backlog = new Backlog(env, mailbox, answers, window.limit.shedding());
         this.writers = new WriteDrivers(env::random, new DriverPool(() -> new KeyDriver(new Proposer(), this)));
     }
 
@@ -87,7 +87,7 @@ final class KeyDrivers {
         if (isClosed) {
             answers.fail(call, AtomicErrors.closed());
         } else if (!call.handler.isUrgent() && !(backlog.isEmpty() && hasCapacityFor(call))) {
-            window.limit.onWaiter(WaitingCaller.progressOf(call.handler.caller()), call.beginNs);
+            window.limit.shedding().onWaiter(WaitingCaller.progressOf(call.handler.caller()), call.beginNs);
             backlog.add(call);
         } else {
             start(call);
@@ -122,7 +122,7 @@ final class KeyDrivers {
         while (!backlog.isEmpty() && hasCapacityFor(backlog.first())) {
             final AtomicCall call = backlog.take();
             final Progress progress = WaitingCaller.progressOf(call.handler.caller());
-            if (window.limit.isTooLate(env.nowNs(), call.deadlineNs(), call.timeoutNs(), progress)) {
+            if (window.limit.shedding().sheds(env.nowNs(), call.deadlineNs(), call.timeoutNs(), progress)) {
                 answers.failUnsent(call);
                 continue;
             }

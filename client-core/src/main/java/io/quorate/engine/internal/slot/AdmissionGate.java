@@ -109,7 +109,8 @@ public final class AdmissionGate {
     /** Admits an operation. One whose caller can wait does not pass those who are waiting. */
     public boolean enter(final long bytes, final @Nullable Object attachment) {
         if (!(attachment instanceof WaitingCaller caller && caller.hasBlockedCaller())) {
-            return enter(bytes);
+            return !(attachment instanceof WaitingCaller key && key.admissionState() == AdmissionState.REFUSED)
+                    && enter(bytes);
         }
         if (caller.admissionState() == AdmissionState.HOLDS_CAPACITY) {
             counts.addAndGet(1 + (bytes << OPERATION_BITS));
@@ -129,6 +130,18 @@ public final class AdmissionGate {
             }
         }
         return true;
+    }
+
+    /** Whether a new batch must fail as a whole. Under overload, those that are admitted in part would pile up, and fail in part. */
+    public boolean refusesBatch(final int keyCount) {
+        if (overload == null || !overload.hasLongWaits()) {
+            return false;
+        }
+        final long entered = counts.get() + keyCount;
+        if (isBeyondLimits(entered)) {
+            refusedCounts = entered;
+        }
+        return isBeyondLimits(entered);
     }
 
     /** Whether {@link #enterAll} would succeed now. */

@@ -129,7 +129,7 @@ public final class SendWindow implements AdaptiveLimit.Load {
 
     private synchronized @Nullable Ticket nextTurn(final long nowNs) {
         for (Ticket ticket = first; ticket != null; ticket = first) {
-            if (limit.isTooLate(nowNs, ticket.deadlineNs, ticket.timeoutNs, ticket.progress)) {
+            if (limit.shedding().sheds(nowNs, ticket.deadlineNs, ticket.timeoutNs, ticket.progress)) {
                 unlink(ticket);
                 if (limit.isControlled() || !ticket.isTooLate(nowNs)) {
                     ticket.isShed = true;
@@ -222,7 +222,7 @@ public final class SendWindow implements AdaptiveLimit.Load {
         /** Joins the queue unless it is there, and uses capacity that has been added. */
         public void join(final long nowNs) {
             isShared = true;
-            limit.onWaiter(progress, nowNs);
+            limit.shedding().onWaiter(progress, nowNs);
             append(this);
             admitWaiters(nowNs);
         }
@@ -240,7 +240,7 @@ public final class SendWindow implements AdaptiveLimit.Load {
         }
 
         public long latestBeginNs() {
-            return limit.latestBeginNs(deadlineNs, timeoutNs);
+            return limit.shedding().latestBeginNs(deadlineNs, timeoutNs);
         }
 
         public boolean isTooLate(final long nowNs) {

@@ -22,7 +22,9 @@ public class WaitingCaller {
         /** Its wait has timed out, or was interrupted. */
         GAVE_UP,
         /** Its wait has ended, but its thread ran only after the deadline. */
-        TOO_LATE
+        TOO_LATE,
+        /** Its batch is refused as a whole. */
+        REFUSED
     }
 
     private AdmissionState admissionState = AdmissionState.FIRST;

@@ -1,6 +1,5 @@
 package io.quorate.engine.internal.window;
 
-import io.quorate.quorum.internal.OperationLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +52,12 @@ public final class AdaptiveLimit {
     }
 
     /** The client's request timeout, which is the scale of all delays, and whether the limit adapts at all. */
-    public record Settings(long timeoutNs, boolean isAdaptive) {}
+    public record Settings(long timeoutNs, boolean isAdaptive) {
+        /** Such a call also fails in a pause that the others outlast. */
+        boolean isHurried(final long ofCallNs) {
+            return ofCallNs < timeoutNs / 2;
+        }
+    }
 
     private final Settings settings;
     private final int phases;
@@ -62,16 +66,13 @@ public final class AdaptiveLimit {
     private final UsualDelay usual;
     private final RecentEnds recent;
     private final DelayTrend trend;
+    private final Shedding shedding;
 
     private volatile int limit = NONE;
     private volatile long openUntilNs;
     private volatile long nextCheckNs;
-    private volatile long progressNs;
     /** The time that a waiter needs for each phase; 0 unless the limit is controlled. */
     private volatile long neededNs;
-
-    /** Whether an operation has failed under this control. Until then waiters take their chance, since the peak may be short. */
-    private volatile boolean hasFailed;
 
     private @Nullable DelayControl control;
     private int firstBound;
@@ -93,7 +94,7 @@ public final class AdaptiveLimit {
         this.recent = new RecentEnds(horizonOf(settings.timeoutNs()), nowNs);
         this.trend = new DelayTrend(promptNs);
         this.openUntilNs = nowNs;
-        this.progressNs = nowNs - settings.timeoutNs();
+        this.shedding = new Shedding(this, settings, nowNs);
         this.nextCheckNs = nowNs;
         this.lateAnswerNs = nowNs - SILENT_TIMEOUTS * settings.timeoutNs();
         this.answeredNs = nowNs;
@@ -123,39 +124,22 @@ public final class AdaptiveLimit {
         return neededNs != 0;
     }
 
-    /** A waiter that only this limit holds back gets more time, since the full window would have sent it. */
-    public long latestBeginNs(final long deadlineNs, final long timeoutNs) {
-        return limit != NONE && limit < load.capacity() && !(hasFailed && isControlled())
-                ? deadlineNs - timeoutNs / 8
-                : OperationLimits.latestBeginNs(deadlineNs - timeoutNs, deadlineNs);
+    public Shedding shedding() {
+        return shedding;
     }
 
-    /** An operation begins to wait. */
-    public void onWaiter(final @Nullable Progress progress, final long nowNs) {
-        if (progress != null && isControlled()) {
-            progressNs = nowNs;
-        }
+    boolean isReduced() {
+        return limit != NONE && limit < load.capacity();
     }
 
-    /**
-     * Whether a waiter has too little time left to begin. Under overload, each reaches the front at its last moment. So while batches or
-     * watches wait, new work must have more time left than begun work. Otherwise a batch would get only its first keys through.
-     */
-    public boolean isTooLate(
-            final long nowNs, final long deadlineNs, final long timeoutNs, final @Nullable Progress progress) {
-        if (nowNs - latestBeginNs(deadlineNs, timeoutNs) > 0
-                || (isControlled() && deadlineNs - nowNs < Math.min(timeoutNs / 4, phases * answerDelayNs))) {
-            noteFailure(timeoutNs);
-            return true;
-        }
-        final long ownNs = phases * neededNs;
-        final long restNs = nowNs - progressNs < settings.timeoutNs() ? timeoutNs / 4 : 0;
-        // Some wait is always allowed, so that a permit finds a waiter.
-        final long firstNs = Math.min(ownNs + restNs, timeoutNs - timeoutNs / 8);
-        return ownNs != 0
-                && hasFailed
-                && deadlineNs - nowNs
-                        < (progress != null && progress.hasBegun() ? Math.min(firstNs - restNs, ownNs / 2) : firstNs);
+    /** With less time left, an operation might end in doubt. It is 0 unless the limit is controlled. */
+    long neededNs() {
+        return phases * neededNs;
+    }
+
+    /** How long an operation takes, by the last answer. */
+    long lastOperationNs() {
+        return phases * answerDelayNs;
     }
 
     /** Comes before an operation of so many keys asks for the limit. */
@@ -216,20 +200,8 @@ public final class AdaptiveLimit {
             beginControl(Math.max(delayNs, answerDelayNs), nowNs);
         }
         if (!isInTime) {
-            noteFailure(flight.timeoutNs());
+            shedding.onFailure(flight.timeoutNs());
         }
-    }
-
-    /** An operation has run out of time. */
-    public void noteFailure(final long timeoutNs) {
-        if (!hasFailed && !isHurried(timeoutNs)) {
-            hasFailed = true;
-        }
-    }
-
-    /** Such a call also fails in a pause that the others outlast. */
-    private boolean isHurried(final long timeoutNs) {
-        return timeoutNs < settings.timeoutNs() / 2;
     }
 
     private void onAnswer(final Flight flight, final long delayNs, final long nowNs) {
@@ -268,7 +240,7 @@ public final class AdaptiveLimit {
     }
 
     private void beginControl(final long delayNs, final long nowNs) {
-        hasFailed = false;
+        shedding.onControl();
         usual.lowerTo(settings.timeoutNs() / 4);
         control = new DelayControl(settings.timeoutNs(), usual, load.underWay(), delayNs, nowNs);
         pressedNs = nowNs;
@@ -279,7 +251,8 @@ public final class AdaptiveLimit {
         final long timeoutNs = settings.timeoutNs();
         final long silenceNs = nowNs - answeredNs;
         final boolean isOutage = end == End.NO_QUORUM && silenceNs > timeoutNs / 2;
-        final boolean isHurried = isHurried(flight.timeoutNs()) && Math.min(silenceNs, nowNs - openUntilNs) < timeoutNs;
+        final boolean isHurried =
+                settings.isHurried(flight.timeoutNs()) && Math.min(silenceNs, nowNs - openUntilNs) < timeoutNs;
         final boolean areOthersPrompt = nowNs - promptAnswerNs < timeoutNs / 2;
         final boolean hasLoad = load.underWay() >= LOWEST_BOUND || load.hasWaiters();
         return limit != NONE && hasLoad && !usual.isPrompt(delayNs) && !isOutage && !isHurried && !areOthersPrompt;

@@ -57,6 +57,11 @@ public final class Overload {
         return isActive && isControlled();
     }
 
+    /** Whether calls have lately waited in vain. */
+    public boolean hasLongWaits() {
+        return isActive && limits.stream().anyMatch(limit -> limit.shedding().hasShedLately(env.nowNs()));
+    }
+
     /** Whether a window has shrunk for long queues. */
     public boolean isControlled() {
         for (int i = 0; i < limits.size(); i++) {

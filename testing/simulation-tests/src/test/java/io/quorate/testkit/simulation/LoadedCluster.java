@@ -30,7 +30,6 @@ final class LoadedCluster {
     static final long MS = 1_000_000;
     static final long SECOND = 1_000 * MS;
     static final int BATCH_KEYS = 8;
-    private static final int READ_KEYS = 20;
 
     enum Job {
         GET,
@@ -59,6 +58,7 @@ final class LoadedCluster {
 
     private final List<Calls> calls = new ArrayList<>();
     private final SeededRandom random = world.random("load");
+    private int readKeys = 1_000;
     private int keyCount;
     private int openCount;
 
@@ -117,9 +117,10 @@ final class LoadedCluster {
         return ended.stream().filter(condition).count();
     }
 
-    /** Writes the keys that gets read. */
+    /** Lets gets find values. Without this, they read absent keys. */
     void preload() {
-        for (int i = 0; i < READ_KEYS; i++) {
+        readKeys = 20;
+        for (int i = 0; i < readKeys; i++) {
             call(0, Job.PUT);
         }
         awaitCalls();
@@ -185,7 +186,7 @@ final class LoadedCluster {
 
     private CompletableFuture<Result> begin(final int client, final Job job) {
         return switch (job) {
-            case GET -> plain(client, OperationKind.GET, key(random.below(READ_KEYS)), new byte[0]);
+            case GET -> plain(client, OperationKind.GET, key(random.below(readKeys)), new byte[0]);
             case PUT -> plain(client, OperationKind.PUT, key(keyCount++), value);
             case SET -> change(client, Changes.set(value, Ttl.of(300_000)));
             case UPDATE -> change(client, Changes.update(old -> value, Ttl.NONE, written -> null));

@@ -114,8 +114,8 @@ record Peak(int clients, double factor, Job job, Values values, Twist twist) {
         if (values == Values.LARGE) {
             // A tenth is left for headers and leases.
             load.value = new byte[(int) (Crowd.TIMEOUT_NS / 4 * 9 / 10 / BYTE_NS / clients / keys())];
+            load.preload();
         }
-        load.preload();
         if (twist == Twist.DEAD_REPLICA) {
             load.cluster.nodes().get(0).lose(3_600 * SECOND);
         }

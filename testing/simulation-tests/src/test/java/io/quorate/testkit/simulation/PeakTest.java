@@ -83,6 +83,24 @@ final class PeakTest {
     }
 
     @Test
+    @Tag("full")
+    void shouldKeepItsWatchWhenOnlyItsOwnQueueOverflows() {
+        final LoadedCluster load = new LoadedCluster(3, 2, client -> true);
+        final List<Long> notices = new ArrayList<>();
+        NearReader.watch(load.clients.get(0), Crowd.KEY, false, state -> notices.add(load.world.nowNs()));
+        load.limitCapacity(MS * 2 / 5, 0);
+        load.offer(0, Job.PUT, 4_500, load.world.nowNs() + 24 * SECOND);
+        load.run(8 * SECOND);
+
+        for (int i = 0; i < 5; i++) {
+            notices.clear();
+            final var unused = NearReader.write(load.clients.get(1), OperationKind.PUT, Crowd.KEY);
+            load.run(3 * SECOND);
+            assertTrue(!notices.isEmpty(), "seed " + LoadedCluster.SEED);
+        }
+    }
+
+    @Test
     void shouldKeepItsFeedAndItsHealthWhenItIsOverloaded() {
         final LoadedCluster load = new LoadedCluster(3, 2, client -> true);
         final ClientProcess busy = load.clients.get(0);

@@ -1,0 +1,93 @@
+package io.quorate.engine.internal.window;
+
+import io.quorate.quorum.internal.OperationLimits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which waiters have too little time left to begin. Under overload, each reaches the front at its last moment. So while batches or
+ * watches wait, new work must have more time left than begun work. Otherwise a batch would get only its first keys through.
+ *
+ * <p><b>Threads.</b> Thread-safe. A race moves the cut-off for a moment.
+ */
+public final class Shedding {
+    private final AdaptiveLimit limit;
+    private final AdaptiveLimit.Settings settings;
+
+    private volatile long progressNs;
+    // The first and the last of a series of calls that ran out of time.
+    private volatile long firstShedNs;
+    private volatile long lastShedNs;
+    /** Whether an operation has failed under the present control. Until then waiters take their chance, since the peak may be short. */
+    private volatile boolean hasFailed;
+
+    Shedding(final AdaptiveLimit limit, final AdaptiveLimit.Settings settings, final long nowNs) {
+        this.limit = limit;
+        this.settings = settings;
+        this.progressNs = nowNs - settings.timeoutNs();
+        this.firstShedNs = progressNs;
+        this.lastShedNs = progressNs;
+    }
+
+    void onControl() {
+        hasFailed = false;
+    }
+
+    /** An operation begins to wait. */
+    public void onWaiter(final @Nullable Progress progress, final long nowNs) {
+        if (progress != null && settings.isAdaptive()) {
+            progressNs = nowNs;
+        }
+    }
+
+    /** An operation has timed out. */
+    public void onFailure(final long timeoutNs) {
+        if (!hasFailed && !settings.isHurried(timeoutNs)) {
+            hasFailed = true;
+        }
+    }
+
+    /** A waiter that only the limit holds back gets more time, since the full window would have sent it. */
+    public long latestBeginNs(final long deadlineNs, final long timeoutNs) {
+        return limit.isReduced() && !(hasFailed && limit.isControlled())
+                ? deadlineNs - timeoutNs / 8
+                : OperationLimits.latestBeginNs(deadlineNs - timeoutNs, deadlineNs);
+    }
+
+    /** Whether the waiter at the front must fail. */
+    public boolean sheds(
+            final long nowNs, final long deadlineNs, final long timeoutNs, final @Nullable Progress progress) {
+        if (nowNs - latestBeginNs(deadlineNs, timeoutNs) <= 0
+                && deadlineNs - nowNs >= reserveNs(nowNs, timeoutNs, progress != null && progress.hasBegun())) {
+            return false;
+        }
+        onFailure(timeoutNs);
+        if (settings.isAdaptive() && !settings.isHurried(timeoutNs)) {
+            if (!hasShedLately(nowNs)) {
+                firstShedNs = nowNs;
+            }
+            lastShedNs = nowNs;
+        }
+        return true;
+    }
+
+    boolean hasShedLately(final long nowNs) {
+        return nowNs - lastShedNs < settings.timeoutNs() / 2;
+    }
+
+    private long reserveNs(final long nowNs, final long timeoutNs, final boolean hasBegun) {
+        final long quarterNs = timeoutNs / 4;
+        final long leadNs = nowNs - progressNs < settings.timeoutNs() ? quarterNs : 0;
+        final long neededNs = limit.neededNs();
+        if (neededNs == 0) {
+            // Fast nodes answer a full window in time, so only the client's queue overflows.
+            final boolean keepsShedding = hasShedLately(nowNs) && lastShedNs - firstShedNs > settings.timeoutNs();
+            return keepsShedding && !hasBegun && leadNs > 0 ? quarterNs + leadNs / 4 : 0;
+        }
+        if (!hasFailed) {
+            return Math.min(quarterNs, limit.lastOperationNs());
+        }
+        // Some wait is always allowed, so that a permit finds a waiter.
+        final long ofNewNs = Math.min(neededNs + leadNs, timeoutNs - timeoutNs / 8);
+        return hasBegun ? Math.min(ofNewNs - leadNs, neededNs / 2) : ofNewNs;
+    }
+}
