@@ -69,7 +69,7 @@ public final class OverloadComparison {
     }
 
     /** Returns the writes per second that end in the second half, and within the timeout from when they were due. */
-    static double offer(final List<Writer> writers, final int rate, final long lengthNs) {
+    private static double offer(final List<Writer> writers, final int rate, final long lengthNs) {
         final AtomicInteger succeeded = new AtomicInteger();
         final long startNs = System.nanoTime();
         for (long number = 0; System.nanoTime() - startNs < lengthNs; number++) {

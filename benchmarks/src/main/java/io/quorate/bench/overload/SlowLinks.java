@@ -72,7 +72,9 @@ final class SlowLinks implements Closeable {
     private void awaitTurn(final AtomicLong freeNs, final int bytes) {
         final long earliestNs = System.nanoTime() - SLACK_NS;
         final long dueNs = freeNs.updateAndGet(atNs -> Math.max(atNs, earliestNs) + bytes * nsPerByte);
-        LockSupport.parkNanos(dueNs - System.nanoTime());
+        while (dueNs - System.nanoTime() > 0) {
+            LockSupport.parkNanos(dueNs - System.nanoTime());
+        }
     }
 
     private static void copy(final Socket from, final Socket to, final IntConsumer beforeWrite) {

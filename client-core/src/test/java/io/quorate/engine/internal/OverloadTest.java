@@ -17,6 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +98,29 @@ class OverloadTest {
             assertTrue(message.contains("the cluster is overloaded") && !message.contains("raise"), message);
         }
         assertEquals(puts.size() - WINDOW, rig.count(Counter.NOT_SENT));
+    }
+
+    @Test
+    void shouldLogOnlyItsStartAndItsEndWhenCallsAreNotSent() {
+        final List<String> lines = new ArrayList<>();
+        final Logger log = Logger.getLogger("io.quorate.overload");
+        log.setLevel(Level.INFO);
+        log.setFilter(line -> !lines.add(line.getLevel() + " " + line.getMessage()));
+        try {
+            rig.start();
+            for (int i = 0; i < 2; i++) {
+                burst(WINDOW + 5);
+                rig.env.advance(3_000 * MS);
+            }
+            rig.env.advance(10_000 * MS);
+        } finally {
+            log.setFilter(null);
+            log.setLevel(null);
+        }
+
+        assertEquals(2, lines.size(), lines::toString);
+        assertTrue(lines.get(0).startsWith("WARNING the cluster is overloaded"), lines::toString);
+        assertEquals("INFO the overload has ended: 10 operations were not sent within 4 s", lines.get(1));
     }
 
     @Test

@@ -83,7 +83,7 @@ final class KeyDrivers {
     }
 
     void begin(final AtomicCall call) {
-        window.limit.beforeStart(1 + due.size(), call.beginNs);
+        window.limit.beforeStart(1, due.size(), call.beginNs);
         if (isClosed) {
             answers.fail(call, AtomicErrors.closed());
         } else if (!call.handler.isUrgent() && !(backlog.isEmpty() && hasCapacityFor(call))) {

@@ -173,7 +173,7 @@ public final class ChunkSlot extends SendingSlot {
                 answer.extendTo(extended(keys.deadlineNs(), elapsedNs()));
             }
             final long latestBeginNs = OperationLimits.latestBeginNs(keys.deadlineNs() - timeoutNs, keys.deadlineNs());
-            window.limit().beforeStart(weight, shard.nowNs());
+            window.limit().beforeStart(weight, 0, shard.nowNs());
             if (verdict != Decision.NONE || shard.nowNs() - latestBeginNs > 0 || exceedsWindow()) {
                 handOverAll(verdict);
             } else if (window.tryEnter(weight)) {

@@ -315,7 +315,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     }
 
     private boolean takePermit() {
-        window.limit().beforeStart(1, state.nowNs());
+        window.limit().beforeStart(1, 0, state.nowNs());
         hasPermit = shard.reserves().tryTakePermit();
         return hasPermit;
     }

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li><b>Open,</b> while some answers are prompt. It sets no limit, so a slow minority of nodes changes nothing.
- *   <li><b>Bounded,</b> once none is. A pause, a longer route and a slow disk all look like the start of an overload, so the limit
- *       does not fall. It only keeps the load from growing beyond what the nodes have shown that they answer within a timeout.
+ *   <li><b>Bounded,</b> once none is. A pause, a longer route and a slow disk all look like the start of an overload, so the client
+ *       keeps its rate. The limit only keeps the load from growing beyond what the nodes have shown that they answer within a timeout.
  *   <li><b>Controlled,</b> once the delay keeps rising, or an operation times out. {@link DelayControl} then shortens the nodes' queues.
  * </ol>
  *
@@ -24,6 +24,7 @@ public final class AdaptiveLimit {
 
     private static final int CHECKS_PER_PROMPT = 8;
     private static final int SILENT_TIMEOUTS = 3;
+    private static final int BURST_FACTOR = 2;
     private static final int LOWEST_BOUND = 4;
     /** The bound rises by at most so much for each answer. */
     private static final int BOUND_STEP = 3;
@@ -77,6 +78,8 @@ public final class AdaptiveLimit {
     private @Nullable DelayControl control;
     private int firstBound;
     private long boundNs;
+    private long burstNs;
+    private long burstCount;
     private long endedNs;
     private long answeredNs;
     private volatile long lateAnswerNs;
@@ -97,6 +100,7 @@ public final class AdaptiveLimit {
         this.shedding = new Shedding(this, settings, nowNs);
         this.nextCheckNs = nowNs;
         this.lateAnswerNs = nowNs - SILENT_TIMEOUTS * settings.timeoutNs();
+        this.burstNs = nowNs;
         this.answeredNs = nowNs;
         this.promptAnswerNs = nowNs;
     }
@@ -142,14 +146,15 @@ public final class AdaptiveLimit {
         return phases * answerDelayNs;
     }
 
-    /** Comes before an operation of so many keys asks for the limit. */
-    public void beforeStart(final int weight, final long nowNs) {
-        if (nowNs - openUntilNs > 0 && settings.isAdaptive() && !isControlled()) {
-            withoutPromptAnswer(weight, nowNs);
+    /** Comes before an operation of so many keys asks for the limit. {@code startingCount} others have passed, but are not under way yet. */
+    public void beforeStart(final int weight, final int startingCount, final long nowNs) {
+        if (nowNs - openUntilNs > 0 && settings.isAdaptive() && (!isControlled() || load.underWay() == 0)) {
+            withoutPromptAnswer(weight, startingCount, nowNs);
         }
     }
 
-    private synchronized void withoutPromptAnswer(final int weight, final long nowNs) {
+    private synchronized void withoutPromptAnswer(final int weight, final int startingCount, final long nowNs) {
+        tick(nowNs);
         if (control != null || nowNs - openUntilNs <= 0) {
             return;
         }
@@ -157,11 +162,24 @@ public final class AdaptiveLimit {
         if (load.underWay() <= LOWEST_BOUND / 2 && !load.hasWaiters()) {
             open(nowNs);
         } else if (limit == NONE) {
-            firstBound =
-                    Math.max(Math.max(LOWEST_BOUND, load.underWay() + weight), recent.count(load.endedCount(), nowNs));
+            firstBound = Math.max(
+                    Math.max(LOWEST_BOUND, load.underWay() + startingCount + weight),
+                    recent.count(load.endedCount(), nowNs));
             limit = firstBound;
             boundNs = nowNs;
+        } else if (isBurst(weight, nowNs)) {
+            open(nowNs);
         }
+    }
+
+    /** Whether a new load has begun, far above the one that was bounded. It gets the same chance as from an idle client. */
+    private boolean isBurst(final int weight, final long nowNs) {
+        if (!load.hasWaiters()) {
+            burstNs = nowNs;
+            burstCount = 0;
+        }
+        burstCount += weight;
+        return nowNs - burstNs <= promptNs && burstCount > BURST_FACTOR * (long) limit;
     }
 
     private void open(final long nowNs) {
@@ -230,6 +248,7 @@ public final class AdaptiveLimit {
         } else if (finding == DelayTrend.Finding.LEVEL
                 && !usual.isPrompt(delayNs)
                 && flight.sentNs() - boundNs < delayNs) {
+            // The first round has shown that the delay does not depend on this client's load.
             usual.set(delayNs);
             open(nowNs);
         } else {

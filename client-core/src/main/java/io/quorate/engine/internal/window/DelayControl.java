@@ -53,7 +53,8 @@ final class DelayControl {
         this.usual = usual;
         this.beganNs = nowNs;
         this.lateNs = nowNs;
-        this.limit = underWay;
+        // Only this cut follows the delay. If later ones did, a client that meets the rest of this queue would fall far behind the others.
+        this.limit = underWay * Math.min(1, (double) goalNs() / delayNs);
         this.meanNs = (double) usual.ns();
         cut((double) delayNs, nowNs);
     }
@@ -109,7 +110,7 @@ final class DelayControl {
     }
 
     private void cut(final double delayNs, final long nowNs) {
-        limit = Math.max(1, limit / 2 * Math.min(1, goalNs() / delayNs));
+        limit = Math.max(1, limit / 2);
         cutNs = nowNs;
         drainedNs = nowNs + (long) delayNs;
     }
@@ -120,10 +121,8 @@ final class DelayControl {
         final double headroom = Math.max(0, goalNs() / Math.max(1, delayNs) - 1);
         // After a whole timeout without a late answer, the capacity has probably grown.
         final double boldness = isIdle(delayNs) ? 1 : nowNs - lateNs > QUEUE_SHARE * queueNs ? 0.25 : 0;
-        limit += weight
-                * Math.max(
-                        boldness * Math.min(1, headroom),
-                        Math.max(STEP / Math.sqrt(limit), Math.min(STEP, 1.0 / limit())));
+        final double step = Math.max(STEP / Math.sqrt(limit), Math.min(STEP, 1.0 / limit()));
+        limit += weight * Math.max(step, boldness * Math.min(1, headroom));
     }
 
     private void noteAlone(final boolean isAnswered, final long delayNs) {

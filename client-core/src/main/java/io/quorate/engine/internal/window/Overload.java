@@ -59,7 +59,12 @@ public final class Overload {
 
     /** Whether calls have lately waited in vain. */
     public boolean hasLongWaits() {
-        return isActive && limits.stream().anyMatch(limit -> limit.shedding().hasShedLately(env.nowNs()));
+        for (int i = 0; isActive && i < limits.size(); i++) {
+            if (limits.get(i).shedding().hasShedLately(env.nowNs())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether a window has shrunk for long queues. */

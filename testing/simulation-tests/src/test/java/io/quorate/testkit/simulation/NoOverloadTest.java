@@ -80,6 +80,17 @@ final class NoOverloadTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"PUT, 4500", "UPDATE, 500"})
+    void shouldServeABurstWhenTheRouteHasJustBecomeLonger(final Job job, final int count) {
+        assertNoWorse(3, 1, load -> {
+            load.offer(job, 20, 2 * SECOND);
+            load.setDistance(300 * MS);
+            load.offer(job, 20, 250 * MS);
+            IntStream.range(0, count).forEach(i -> load.call(0, job));
+        });
+    }
+
     @Test
     void shouldServeABurstWhenAQuietClientMeetsAPause() {
         assertNoWorse(3, 1, load -> {
