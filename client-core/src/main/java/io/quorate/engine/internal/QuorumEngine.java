@@ -290,6 +290,7 @@ public final class QuorumEngine implements Engine {
                 start::noteTimeout,
                 phases,
                 windowSettings(config),
+                overload,
                 stamps,
                 shards,
                 feeds,

@@ -11,6 +11,7 @@ import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
@@ -48,6 +49,7 @@ public final class AtomicEngine {
     private final GuardedListener listener;
     private final Stamps stamps;
     private final Feeds feeds;
+    private final Overload overload;
     private final KeyDrivers drivers;
     private final AtomicReference<@Nullable Allowances> allowances = new AtomicReference<>();
 
@@ -60,6 +62,7 @@ public final class AtomicEngine {
             final LongConsumer onTimeout,
             final PhaseStart phases,
             final AdaptiveLimit.Settings settings,
+            final Overload overload,
             final Stamps stamps,
             final Shards shards,
             final Feeds feeds,
@@ -76,6 +79,7 @@ public final class AtomicEngine {
         this.listener = listener;
         this.stamps = stamps;
         this.feeds = feeds;
+        this.overload = overload;
         final BallotSource ballots = new BallotSource(env, stamps);
         this.drivers = new KeyDrivers(
                 env,
@@ -104,6 +108,10 @@ public final class AtomicEngine {
     /** The limit of the rounds under way. */
     public AdaptiveLimit limit() {
         return drivers.window.limit;
+    }
+
+    boolean isServedSlowly() {
+        return overload.isServedSlowly();
     }
 
     Feeds feeds() {

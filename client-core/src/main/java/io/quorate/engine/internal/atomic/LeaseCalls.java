@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Only {@link #post}, {@link #complete} and {@link #env} outside the {@link Mailbox}. Operations end within it.
  */
 final class LeaseCalls {
+    private static final int SLOW_RENEWAL_TIMEOUTS = 3;
+
     private final AtomicEngine engine;
     private final KeyDrivers drivers;
     private final long timeoutNs;
@@ -94,6 +96,12 @@ final class LeaseCalls {
         return start(key, change, limitNs, Purpose.URGENT);
     }
 
+    /** As {@link #runUrgently}. While the nodes answer late, its phases may need several timeouts, and a retry would only start over. */
+    Operation renew(final byte[] key, final Change change, final long limitNs) {
+        final long ownNs = engine.isServedSlowly() ? SLOW_RENEWAL_TIMEOUTS * timeoutNs : timeoutNs;
+        return begin(key, change, Math.min(ownNs, limitNs), Purpose.URGENT);
+    }
+
     /** Cancels the latest operation, unless it has ended. */
     void cancelLast() {
         if (last != null) {
@@ -113,8 +121,12 @@ final class LeaseCalls {
     }
 
     private Operation start(final byte[] key, final Change change, final long limitNs, final Purpose purpose) {
+        return begin(key, change, Math.min(timeoutNs, limitNs), purpose);
+    }
+
+    private Operation begin(final byte[] key, final Change change, final long withinNs, final Purpose purpose) {
         final Operation operation = new Operation(purpose);
-        last = engine.beginUnchecked(key, change, Math.min(timeoutNs, limitNs), operation);
+        last = engine.beginUnchecked(key, change, withinNs, operation);
         return operation;
     }
 

@@ -228,7 +228,7 @@ public final class LeaseHolder {
             final Moment asked = Moment.now(env);
             final Change.Edit renewed = new Change.Edit(value, ttlMs, notBeforeMs);
             // Ends with the lease at the latest, so that the notice of a loss is on time.
-            calls.runUrgently(key, Changes.ifValue(value, present -> renewed), Math.max(1, leftNs()))
+            calls.renew(key, Changes.ifValue(value, present -> renewed), Math.max(1, leftNs()))
                     .onEnd(renewal -> onRenewal(asked, renewal.verdict()));
         }
     }

@@ -933,7 +933,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             }
             // A cancelled operation does not release its permit here. Otherwise cancelling a burst in order would admit
             // and send the rest of it.
-            if (decision != Decision.CANCELLED) {
+            if (decision == Decision.OK && awaitsAllReplicas()) {
+                window.admitWaiters(state.nowNs());
+            } else if (decision != Decision.CANCELLED) {
                 leaveWindow();
             }
             if (trace != null) {
@@ -951,6 +953,11 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         if (answered != null && isCountedHere && (listener.isSilent() || right.tryTake(right.read()))) {
             answer(answered, view, attachment);
         }
+    }
+
+    /** Under overload, the permit lasts until the last reply. Otherwise the queue to the slowest replica would grow unseen. */
+    private boolean awaitsAllReplicas() {
+        return window.limit().isControlled() && replicas.countUnhealthy() == 0;
     }
 
     private AdaptiveLimit.@Nullable End endOfFailure() {

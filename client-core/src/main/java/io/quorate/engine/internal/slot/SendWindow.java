@@ -117,7 +117,8 @@ public final class SendWindow implements AdaptiveLimit.Load {
         return false;
     }
 
-    private void admitWaiters(final long nowNs) {
+    /** Uses the permits that are free. */
+    public void admitWaiters(final long nowNs) {
         while (first != null) {
             final Ticket ticket = nextTurn(nowNs);
             if (ticket == null) {

@@ -78,6 +78,7 @@ public final class AdaptiveLimit {
     private @Nullable DelayControl control;
     private int firstBound;
     private long boundNs;
+    private long risenNs;
     private long burstNs;
     private long burstCount;
     private long endedNs;
@@ -100,6 +101,7 @@ public final class AdaptiveLimit {
         this.shedding = new Shedding(this, settings, nowNs);
         this.nextCheckNs = nowNs;
         this.lateAnswerNs = nowNs - SILENT_TIMEOUTS * settings.timeoutNs();
+        this.risenNs = nowNs - settings.timeoutNs();
         this.burstNs = nowNs;
         this.answeredNs = nowNs;
         this.promptAnswerNs = nowNs;
@@ -243,7 +245,10 @@ public final class AdaptiveLimit {
         final long horizonNs = horizonOf(Math.max(flight.timeoutNs(), settings.timeoutNs()));
         // The queue of a burst rises too, but nothing adds to it.
         final boolean keepsSending = flight.sentNs() - boundNs > promptNs || isPressing();
-        if (finding == DelayTrend.Finding.RISING && keepsSending && delayNs > usual.ns() + horizonNs / 2) {
+        final boolean areAllSlow = delayNs > horizonNs / 2 && nowNs - promptAnswerNs > 2 * promptNs;
+        risenNs = finding == DelayTrend.Finding.RISING && keepsSending ? nowNs : risenNs;
+        // Not only at a step, or the clients that act first would leave the nodes to the others.
+        if (areAllSlow && nowNs - risenNs < settings.timeoutNs() / 2) {
             beginControl(delayNs, nowNs);
         } else if (finding == DelayTrend.Finding.LEVEL
                 && !usual.isPrompt(delayNs)

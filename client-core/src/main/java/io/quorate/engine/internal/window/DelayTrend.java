@@ -16,6 +16,7 @@ final class DelayTrend {
 
     private final long stepNs;
     private long stepDelayNs;
+    private long highNs;
     private int steps;
 
     // The first of the answers that have all had about the same delay.
@@ -29,22 +30,25 @@ final class DelayTrend {
 
     Finding add(final Flight flight, final long delayNs) {
         final boolean isLevel = addToLevel(flight, delayNs);
-        if (addToSteps(delayNs)) {
+        if (addToSteps(delayNs, flight.sentNs() + delayNs)) {
             return Finding.RISING;
         }
         return isLevel ? Finding.LEVEL : Finding.NOTHING;
     }
 
-    private boolean addToSteps(final long delayNs) {
-        if (delayNs >= stepDelayNs + stepNs) {
-            stepDelayNs = delayNs;
-            return ++steps >= RISING_STEPS;
-        }
-        if (delayNs < stepDelayNs - stepDelayNs / 3) {
+    /** It follows the slowest answers, since a busy node serves its connections in turn, and so some requests at once. */
+    private boolean addToSteps(final long delayNs, final long nowNs) {
+        final boolean isHigh = delayNs >= stepDelayNs - stepDelayNs / 3;
+        if (!isHigh && nowNs - highNs > 2 * stepDelayNs) {
             stepDelayNs = delayNs;
             steps = 0;
         }
-        return false;
+        highNs = isHigh ? nowNs : highNs;
+        if (delayNs < stepDelayNs + stepNs) {
+            return false;
+        }
+        stepDelayNs = delayNs;
+        return ++steps >= RISING_STEPS;
     }
 
     private boolean addToLevel(final Flight flight, final long delayNs) {

@@ -33,6 +33,7 @@ record Peak(int clients, double factor, Job job, Values values, Twist twist) {
     enum Twist {
         NONE,
         DEAD_REPLICA,
+        SLOW_REPLICA,
         RETRIES,
         FIVE_NODES,
         DISTANCE,
@@ -143,7 +144,9 @@ record Peak(int clients, double factor, Job job, Values values, Twist twist) {
         } else {
             load.limitCapacity(BYTE_NS, BYTE_NS);
         }
-        if (twist == Twist.DISTANCE) {
+        if (twist == Twist.SLOW_REPLICA) {
+            load.cluster.nodes().get(0).limitCapacity(new Bottleneck.Costs(2 * SECOND / SMALL_CALLS_PER_SECOND, 0));
+        } else if (twist == Twist.DISTANCE) {
             load.setDistance(70 * LoadedCluster.MS);
         }
     }

@@ -35,6 +35,7 @@ final class PeakTest {
                             .forEach(values -> all.add(new Peak(clients, factor, job, values, twist))));
                 }
                 all.add(new Peak(8, factor, job, Values.SMALL, Twist.FIVE_NODES));
+                all.add(new Peak(8, factor, job, Values.SMALL, Twist.SLOW_REPLICA));
                 all.add(new Peak(8, factor, job, Values.SMALL, Twist.DISTANCE));
             }
         }
