@@ -130,6 +130,11 @@ public final class AdaptiveLimit {
         return neededNs != 0;
     }
 
+    /** Whether it is controlled, and even the quorum of this operation had to wait. */
+    public boolean hasMetQueue(final Flight flight, final long nowNs) {
+        return isControlled() && flight.delayNs(nowNs) > usual.ns() + promptNs / CHECKS_PER_PROMPT;
+    }
+
     public Shedding shedding() {
         return shedding;
     }

@@ -1,11 +1,11 @@
 package io.quorate.engine.internal.window;
 
-/** How long an answer takes without a queue. It falls at once, and rises only to a delay that stays level. Not thread-safe. */
+/** How long an answer takes without a queue. It falls at once, and rises only to a delay that stays level. One thread at a time changes it. */
 final class UsualDelay {
     private final long toleranceNs;
     private final long highestObservedNs;
     private final long periodNs;
-    private long usualNs;
+    private volatile long usualNs;
 
     private boolean hasPeriod;
     private long periodBeganNs;
@@ -28,7 +28,9 @@ final class UsualDelay {
     }
 
     void lowerTo(final long delayNs) {
-        usualNs = Math.min(usualNs, delayNs);
+        if (delayNs < usualNs) {
+            set(delayNs);
+        }
     }
 
     void set(final long delayNs) {
@@ -42,7 +44,7 @@ final class UsualDelay {
             return;
         }
         if (hasPeriod && highestInPeriodNs <= lowestInPeriodNs + toleranceNs) {
-            usualNs = Math.max(usualNs, Math.min(lowestInPeriodNs, highestObservedNs));
+            set(Math.max(usualNs, Math.min(lowestInPeriodNs, highestObservedNs)));
         }
         hasPeriod = true;
         periodBeganNs = nowNs;
