@@ -279,6 +279,15 @@ public final class StorageNode implements AutoCloseable {
     }
 
     /**
+     * Tells the node that requests wait for a processor. Its server calls this. A scheduled repair then starts up to ten minutes later.
+     *
+     * @since 0.8.0
+     */
+    public void noteOverload() {
+        store.noteOverload();
+    }
+
+    /**
      * Answers all held requests, and holds no more. A server calls this when it stops.
      *
      * @since 0.7.0

@@ -220,6 +220,7 @@ public final class GrpcNodeServer implements AutoCloseable {
             throw new IOException("cannot listen on " + options.listen() + ": " + cause.getMessage(), e);
         }
         loops.trimRegularly();
+        loops.watchLoad(node::noteOverload);
         final GrpcNodeServer started = new GrpcNodeServer(
                 node,
                 server,

@@ -29,6 +29,16 @@ public final class ServerLoops {
         }
     }
 
+    /** Runs a short task about once a second while a loop is overloaded. */
+    public void watchLoad(final Runnable onOverload) {
+        for (final ServerLoop loop : loops) {
+            final LoopLag lag = new LoopLag(onOverload, System.nanoTime());
+            final var unused = loop.executor()
+                    .scheduleWithFixedDelay(
+                            () -> lag.onRun(System.nanoTime()), LoopLag.GAP_NS, LoopLag.GAP_NS, TimeUnit.NANOSECONDS);
+        }
+    }
+
     /** The loop for a new connection. */
     public ServerLoop next() {
         return loops.get(Math.floorMod(handedOut.getAndIncrement(), loops.size()));

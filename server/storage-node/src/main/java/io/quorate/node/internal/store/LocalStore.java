@@ -43,6 +43,7 @@ public final class LocalStore {
     private final PeerClocks clocks;
     private final PullCounts pulls = new PullCounts();
     private volatile boolean closed;
+    private volatile @Nullable Long overloadedNs;
     private volatile @Nullable String purgeObstacle;
 
     public LocalStore(final NodeConfig config, final StorageEngine engine, final Env env, final Writer writer) {
@@ -58,6 +59,15 @@ public final class LocalStore {
 
     public NodeConfig config() {
         return config;
+    }
+
+    public void noteOverload() {
+        overloadedNs = env.nowNs();
+    }
+
+    public boolean wasOverloadedWithin(final long periodNs) {
+        final Long lastNs = overloadedNs;
+        return lastNs != null && env.nowNs() - lastNs < periodNs;
     }
 
     public StorageEngine engine() {

@@ -37,6 +37,8 @@ import org.slf4j.LoggerFactory;
 final class ReplicaRepair implements Puller {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepair.class);
     private static final long FIRST_AFTER_NS = 60_000_000_000L;
+    private static final long CALM_NS = 60_000_000_000L;
+    private static final long MAX_POSTPONEMENT_NS = 10 * CALM_NS;
     /**
      * The purge waits for busy or unreachable peers for at most this fraction of the repair interval: an hour a day.
      */
@@ -124,13 +126,23 @@ final class ReplicaRepair implements Puller {
     }
 
     private void schedule(final long afterNs) {
+        schedule(afterNs, Math.min(MAX_POSTPONEMENT_NS, options.repairEveryNs() / PURGE_SHARE));
+    }
+
+    /** A repair takes capacity from all replicas, so it lets an overload pass first. */
+    private void schedule(final long afterNs, final long patienceNs) {
         final int scheduledAs = scheduleCount;
         if (options.repairEveryNs() == SyncOptions.NEVER) {
             return;
         }
         dueNs = peers.nowNs() + afterNs;
         peers.after(afterNs, () -> {
-            if (scheduledAs == scheduleCount) {
+            if (scheduledAs != scheduleCount) {
+                return;
+            }
+            if (patienceNs >= CALM_NS && store.wasOverloadedWithin(CALM_NS)) {
+                schedule(CALM_NS, patienceNs - CALM_NS);
+            } else {
                 run(RepairScope.DEFAULT);
             }
         });
