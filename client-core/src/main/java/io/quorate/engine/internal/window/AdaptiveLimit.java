@@ -269,7 +269,7 @@ public final class AdaptiveLimit {
     }
 
     private void beginControl(final long delayNs, final long nowNs) {
-        shedding.onControl();
+        shedding.onControl(nowNs);
         usual.lowerTo(settings.timeoutNs() / 4);
         control = new DelayControl(settings.timeoutNs(), usual, load.underWay(), delayNs, nowNs);
         pressedNs = nowNs;

@@ -13,6 +13,7 @@ public final class Shedding {
     private final AdaptiveLimit limit;
     private final AdaptiveLimit.Settings settings;
 
+    private volatile long controlNs;
     private volatile long progressNs;
     // The first and the last of a series of calls that ran out of time.
     private volatile long firstShedNs;
@@ -28,7 +29,8 @@ public final class Shedding {
         this.lastShedNs = progressNs;
     }
 
-    void onControl() {
+    void onControl(final long nowNs) {
+        controlNs = nowNs;
         hasFailed = false;
     }
 
@@ -84,7 +86,9 @@ public final class Shedding {
             return keepsShedding && !hasBegun && leadNs > 0 ? quarterNs + leadNs / 4 : 0;
         }
         if (!hasFailed) {
-            return Math.min(quarterNs, limit.lastOperationNs());
+            // At first, the mean delay is still that of the queue which is draining.
+            final long expectedNs = nowNs - controlNs > settings.timeoutNs() ? Math.min(timeoutNs, neededNs) / 2 : 0;
+            return Math.max(expectedNs, Math.min(quarterNs, limit.lastOperationNs()));
         }
         // Some wait is always allowed, so that a permit finds a waiter.
         final long ofNewNs = Math.min(neededNs + leadNs, timeoutNs - timeoutNs / 8);
