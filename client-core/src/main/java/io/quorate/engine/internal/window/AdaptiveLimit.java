@@ -25,6 +25,7 @@ public final class AdaptiveLimit {
     private static final int CHECKS_PER_PROMPT = 8;
     private static final int SILENT_TIMEOUTS = 3;
     private static final int BURST_FACTOR = 2;
+    private static final int CALM_TIMEOUTS = 5;
     private static final int LOWEST_BOUND = 4;
     /** The bound rises by at most so much for each answer. */
     private static final int BOUND_STEP = 3;
@@ -296,7 +297,7 @@ public final class AdaptiveLimit {
         neededNs = present.neededNs();
     }
 
-    /** Opens a controlled limit that has held nothing back, and seen nothing late, for a timeout. */
+    /** Opens a controlled limit that has held nothing back, and seen nothing late, for a while. */
     synchronized void tick(final long nowNs) {
         if (control != null && nowNs - endedNs > settings.timeoutNs() && isPressing()) {
             // Only calls with a longer timeout can hang for so long. They must not keep all others out.
@@ -304,7 +305,10 @@ public final class AdaptiveLimit {
             control.raiseTo(load.underWay() + 1);
             follow(control);
         }
-        if (control != null && nowNs - pressedNs > settings.timeoutNs() && !isPressing()) {
+        // While some answers are still slow, this client may only have had luck with its connections.
+        final boolean areAllPrompt = nowNs - lateAnswerNs > settings.timeoutNs();
+        final long calmNs = (areAllPrompt ? 1 : CALM_TIMEOUTS) * settings.timeoutNs();
+        if (control != null && nowNs - pressedNs > calmNs && !isPressing()) {
             control = null;
             neededNs = 0;
             // The calls that were not sent prove no capacity.
