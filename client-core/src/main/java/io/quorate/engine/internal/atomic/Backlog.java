@@ -34,6 +34,10 @@ final class Backlog {
         this.answers = answers;
     }
 
+    int size() {
+        return calls.size();
+    }
+
     boolean isEmpty() {
         return calls.isEmpty();
     }

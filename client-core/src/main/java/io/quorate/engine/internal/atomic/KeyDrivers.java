@@ -87,7 +87,12 @@ final class KeyDrivers {
         if (isClosed) {
             answers.fail(call, AtomicErrors.closed());
         } else if (!call.handler.isUrgent() && !(backlog.isEmpty() && hasCapacityFor(call))) {
-            window.limit.shedding().onWaiter(WaitingCaller.progressOf(call.handler.caller()), call.beginNs);
+            window.limit
+                    .shedding()
+                    .onWaiter(
+                            WaitingCaller.progressOf(call.handler.caller()),
+                            busy.size() + backlog.size() > phases.capacity(),
+                            call.beginNs);
             backlog.add(call);
         } else {
             start(call);

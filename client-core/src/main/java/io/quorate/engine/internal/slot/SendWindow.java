@@ -51,6 +51,8 @@ public final class SendWindow implements AdaptiveLimit.Load {
     private volatile @Nullable Ticket first;
     private @Nullable Ticket last;
     private boolean isClosed;
+    /** Written under the lock. A stale read is harmless. */
+    private int queuedPermits;
 
     public SendWindow(final Client client, final AdaptiveLimit.Settings settings, final long nowNs) {
         this.client = client;
@@ -157,6 +159,7 @@ public final class SendWindow implements AdaptiveLimit.Load {
             return;
         }
         ticket.state = QUEUED;
+        queuedPermits += ticket.permits;
         ticket.previous = last;
         if (last == null) {
             first = ticket;
@@ -180,6 +183,7 @@ public final class SendWindow implements AdaptiveLimit.Load {
         } else {
             ticket.next.previous = ticket.previous;
         }
+        queuedPermits -= ticket.permits;
         ticket.previous = null;
         ticket.next = null;
         ticket.state = OUTSIDE;
@@ -223,7 +227,7 @@ public final class SendWindow implements AdaptiveLimit.Load {
         /** Joins the queue unless it is there, and uses capacity that has been added. */
         public void join(final long nowNs) {
             isShared = true;
-            limit.shedding().onWaiter(progress, nowNs);
+            limit.shedding().onWaiter(progress, admitted.get() + queuedPermits > capacity(), nowNs);
             append(this);
             admitWaiters(nowNs);
         }

@@ -53,7 +53,8 @@ final class DelayControl {
         this.usual = usual;
         this.beganNs = nowNs;
         this.lateNs = nowNs;
-        // Only this cut follows the delay. If later ones did, a client that meets the rest of this queue would fall far behind the others.
+        // Only this cut follows the delay. If later ones did, a client that meets the rest of this queue would fall far
+        // behind the others.
         this.limit = underWay * Math.min(1, (double) goalNs() / delayNs);
         this.meanNs = (double) usual.ns();
         cut((double) delayNs, nowNs);

@@ -14,6 +14,7 @@ public final class Shedding {
     private final AdaptiveLimit.Settings settings;
 
     private volatile long controlNs;
+    private volatile long overflowNs;
     private volatile long progressNs;
     // The first and the last of a series of calls that ran out of time.
     private volatile long firstShedNs;
@@ -25,6 +26,7 @@ public final class Shedding {
         this.limit = limit;
         this.settings = settings;
         this.progressNs = nowNs - settings.timeoutNs();
+        this.overflowNs = progressNs;
         this.firstShedNs = progressNs;
         this.lastShedNs = progressNs;
     }
@@ -34,8 +36,11 @@ public final class Shedding {
         hasFailed = false;
     }
 
-    /** An operation begins to wait. */
-    public void onWaiter(final @Nullable Progress progress, final long nowNs) {
+    /** An operation begins to wait. It {@code overflows} if even the full window would not take it. */
+    public void onWaiter(final @Nullable Progress progress, final boolean overflows, final long nowNs) {
+        if (overflows) {
+            overflowNs = nowNs;
+        }
         if (progress != null && settings.isAdaptive()) {
             progressNs = nowNs;
         }
@@ -50,7 +55,8 @@ public final class Shedding {
 
     /** A waiter that only the limit holds back gets more time, since the full window would have sent it. */
     public long latestBeginNs(final long deadlineNs, final long timeoutNs) {
-        return limit.isReduced() && !(hasFailed && limit.isControlled())
+        final boolean hasMetOverflow = deadlineNs - overflowNs <= timeoutNs;
+        return limit.isReduced() && !hasMetOverflow && !(hasFailed && limit.isControlled())
                 ? deadlineNs - timeoutNs / 8
                 : OperationLimits.latestBeginNs(deadlineNs - timeoutNs, deadlineNs);
     }
