@@ -65,6 +65,9 @@ final class ReplicaRepair implements Puller {
     private long damagedCount;
     /** When the next repair of the whole ring is due. */
     private long dueNs;
+
+    /** For how long overloads have delayed the next full repair. */
+    private long postponedNs;
     /** Counts the stops, so that timers from before a stop do nothing. */
     private int scheduleCount;
 
@@ -125,12 +128,8 @@ final class ReplicaRepair implements Puller {
         pull = next;
     }
 
-    private void schedule(final long afterNs) {
-        schedule(afterNs, Math.min(MAX_POSTPONEMENT_NS, options.repairEveryNs() / PURGE_SHARE));
-    }
-
     /** A repair takes capacity from all replicas, so it lets an overload pass first. */
-    private void schedule(final long afterNs, final long patienceNs) {
+    private void schedule(final long afterNs) {
         final int scheduledAs = scheduleCount;
         if (options.repairEveryNs() == SyncOptions.NEVER) {
             return;
@@ -140,8 +139,10 @@ final class ReplicaRepair implements Puller {
             if (scheduledAs != scheduleCount) {
                 return;
             }
-            if (patienceNs >= CALM_NS && store.wasOverloadedWithin(CALM_NS)) {
-                schedule(CALM_NS, patienceNs - CALM_NS);
+            final long longestNs = Math.min(MAX_POSTPONEMENT_NS, options.repairEveryNs() / PURGE_SHARE);
+            if (postponedNs + CALM_NS <= longestNs && store.wasOverloadedWithin(CALM_NS)) {
+                postponedNs += CALM_NS;
+                schedule(CALM_NS);
             } else {
                 run(RepairScope.DEFAULT);
             }
@@ -198,6 +199,7 @@ final class ReplicaRepair implements Puller {
         }
         // A full repair stays due until the purge has ended too.
         dueNs = peers.nowNs();
+        postponedNs = 0;
         purge();
     }
 
