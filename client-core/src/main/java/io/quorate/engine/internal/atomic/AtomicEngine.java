@@ -110,8 +110,8 @@ public final class AtomicEngine {
         return drivers.window.limit;
     }
 
-    boolean isServedSlowly() {
-        return overload.isServedSlowly();
+    Overload overload() {
+        return overload;
     }
 
     Feeds feeds() {

@@ -86,7 +86,7 @@ final class Backlog {
             next = call.next();
             if (nowNs - latestBeginNs(call) >= 0) {
                 calls.remove(call);
-                shedding.onFailure(call.timeoutNs());
+                shedding.onFailure(call.timeoutNs(), nowNs);
                 answers.failUnsent(call);
             } else {
                 leftNs = Math.min(leftNs, latestBeginNs(call) - nowNs);

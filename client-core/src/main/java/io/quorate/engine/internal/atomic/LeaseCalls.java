@@ -7,6 +7,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -98,8 +99,27 @@ final class LeaseCalls {
 
     /** As {@link #runUrgently}. While the nodes answer late, its phases may need several timeouts, and a retry would only start over. */
     Operation renew(final byte[] key, final Change change, final long limitNs) {
-        final long ownNs = engine.isServedSlowly() ? SLOW_RENEWAL_TIMEOUTS * timeoutNs : timeoutNs;
-        return begin(key, change, Math.min(ownNs, limitNs), Purpose.URGENT);
+        if (!engine.overload().isServedSlowly()) {
+            return runUrgently(key, change, limitNs);
+        }
+        final Operation renewal =
+                begin(key, change, Math.min(SLOW_RENEWAL_TIMEOUTS * timeoutNs, limitNs), Purpose.URGENT);
+        cancelOncePrompt(renewal, Objects.requireNonNull(last), timeoutNs);
+        return renewal;
+    }
+
+    /** If other calls are answered promptly, this one waits for a silent replica, and a retry does help. */
+    private void cancelOncePrompt(final Operation renewal, final AtomicCall call, final long delayNs) {
+        after(delayNs, () -> {
+            if (renewal.hasEnded()) {
+                return;
+            }
+            if (!isRunning() || engine.overload().isServedPromptly()) {
+                engine.cancel(call);
+            } else {
+                cancelOncePrompt(renewal, call, timeoutNs / 4);
+            }
+        });
     }
 
     /** Cancels the latest operation, unless it has ended. */

@@ -957,7 +957,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     /** Under overload, the permit lasts until the last reply. Otherwise the queue to the slowest replica would grow unseen. */
     private boolean awaitsAllReplicas() {
-        return window.limit().hasMetQueue(flight, state.nowNs()) && replicas.countUnhealthy() == 0;
+        return window.limit().hasMetQueue(flight, state.nowNs()) && replicas.areAllResponsive(state.nowNs());
     }
 
     private AdaptiveLimit.@Nullable End endOfFailure() {

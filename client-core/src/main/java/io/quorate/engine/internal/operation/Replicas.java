@@ -93,4 +93,13 @@ final class Replicas {
         }
         return unhealthy;
     }
+
+    boolean areAllResponsive(final long nowNs) {
+        for (int i = 0; i < count(); i++) {
+            if (node(i).isUnhealthy() || node(i).isSilent(nowNs)) {
+                return false;
+            }
+        }
+        return true;
+    }
 }

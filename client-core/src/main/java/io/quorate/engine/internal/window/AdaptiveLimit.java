@@ -24,11 +24,7 @@ public final class AdaptiveLimit {
 
     private static final int CHECKS_PER_PROMPT = 8;
     private static final int SILENT_TIMEOUTS = 3;
-    private static final int BURST_FACTOR = 2;
     private static final int CALM_TIMEOUTS = 5;
-    private static final int LOWEST_BOUND = 4;
-    /** The bound rises by at most so much for each answer. */
-    private static final int BOUND_STEP = 3;
 
     /** What it limits. The methods take no lock, and any thread calls them. */
     public interface Load {
@@ -68,6 +64,7 @@ public final class AdaptiveLimit {
     private final UsualDelay usual;
     private final RecentEnds recent;
     private final DelayTrend trend;
+    private final Bound bound;
     private final Shedding shedding;
 
     private volatile int limit = NONE;
@@ -77,11 +74,7 @@ public final class AdaptiveLimit {
     private volatile long neededNs;
 
     private @Nullable DelayControl control;
-    private int firstBound;
-    private long boundNs;
     private long risenNs;
-    private long burstNs;
-    private long burstCount;
     private long endedNs;
     private long answeredNs;
     private volatile long lateAnswerNs;
@@ -103,7 +96,7 @@ public final class AdaptiveLimit {
         this.nextCheckNs = nowNs;
         this.lateAnswerNs = nowNs - SILENT_TIMEOUTS * settings.timeoutNs();
         this.risenNs = nowNs - settings.timeoutNs();
-        this.burstNs = nowNs;
+        this.bound = new Bound(promptNs, nowNs);
         this.answeredNs = nowNs;
         this.promptAnswerNs = nowNs;
     }
@@ -125,6 +118,10 @@ public final class AdaptiveLimit {
     /** Whether the nodes answer late, and are not just silent. The queues at the start of an overload take a while to drain. */
     boolean isServedSlowly(final long nowNs) {
         return nowNs - lateAnswerNs < (isControlled() ? SILENT_TIMEOUTS : 1) * settings.timeoutNs();
+    }
+
+    synchronized boolean isServedPromptly(final long nowNs) {
+        return nowNs - promptAnswerNs < settings.timeoutNs() / 4 && answerDelayNs < settings.timeoutNs() / 4;
     }
 
     public boolean isControlled() {
@@ -167,27 +164,15 @@ public final class AdaptiveLimit {
             return;
         }
         // So few are no load. A quiet client must keep its full window for a burst.
-        if (load.underWay() <= LOWEST_BOUND / 2 && !load.hasWaiters()) {
+        if (load.underWay() <= Bound.LOWEST / 2 && !load.hasWaiters()) {
             open(nowNs);
         } else if (limit == NONE) {
-            firstBound = Math.max(
-                    Math.max(LOWEST_BOUND, load.underWay() + startingCount + weight),
-                    recent.count(load.endedCount(), nowNs));
-            limit = firstBound;
-            boundNs = nowNs;
-        } else if (isBurst(weight, nowNs)) {
+            final int starting = load.underWay() + startingCount + weight;
+            limit = bound.begin(Math.max(starting, recent.count(load.endedCount(), nowNs)), nowNs);
+        } else if (bound.isBurst(weight, load.hasWaiters(), nowNs)) {
+            // It gets the same chance as from an idle client.
             open(nowNs);
         }
-    }
-
-    /** Whether a new load has begun, far above the one that was bounded. It gets the same chance as from an idle client. */
-    private boolean isBurst(final int weight, final long nowNs) {
-        if (!load.hasWaiters()) {
-            burstNs = nowNs;
-            burstCount = 0;
-        }
-        burstCount += weight;
-        return nowNs - burstNs <= promptNs && burstCount > BURST_FACTOR * (long) limit;
     }
 
     private void open(final long nowNs) {
@@ -226,7 +211,7 @@ public final class AdaptiveLimit {
             beginControl(Math.max(delayNs, answerDelayNs), nowNs);
         }
         if (!isInTime) {
-            shedding.onFailure(flight.timeoutNs());
+            shedding.onFailure(flight.timeoutNs(), nowNs);
         }
     }
 
@@ -250,22 +235,20 @@ public final class AdaptiveLimit {
             final DelayTrend.Finding finding, final Flight flight, final long delayNs, final long nowNs) {
         final long horizonNs = horizonOf(Math.max(flight.timeoutNs(), settings.timeoutNs()));
         // The queue of a burst rises too, but nothing adds to it.
-        final boolean keepsSending = flight.sentNs() - boundNs > promptNs || isPressing();
+        final boolean keepsSending = bound.ageNs(flight) > promptNs || isPressing();
         final boolean areAllSlow = delayNs > horizonNs / 2 && nowNs - promptAnswerNs > 2 * promptNs;
         risenNs = finding == DelayTrend.Finding.RISING && keepsSending ? nowNs : risenNs;
         // Not only at a step, or the clients that act first would leave the nodes to the others.
         if (areAllSlow && nowNs - risenNs < settings.timeoutNs() / 2) {
             beginControl(delayNs, nowNs);
-        } else if (finding == DelayTrend.Finding.LEVEL
-                && !usual.isPrompt(delayNs)
-                && flight.sentNs() - boundNs < delayNs) {
+        } else if (finding == DelayTrend.Finding.LEVEL && !usual.isPrompt(delayNs) && bound.ageNs(flight) < delayNs) {
             // The first round has shown that the delay does not depend on this client's load.
             usual.set(delayNs);
             open(nowNs);
         } else {
             // By Little's law, the nodes have served what was under way within this delay.
             final double proven = (double) flight.underWay() * horizonNs / delayNs / phases;
-            limit = (int) Math.max(firstBound, Math.min(proven, (double) limit + BOUND_STEP * flight.weight()));
+            limit = bound.approach(proven, flight.weight());
         }
     }
 
@@ -284,7 +267,7 @@ public final class AdaptiveLimit {
         final boolean isHurried =
                 settings.isHurried(flight.timeoutNs()) && Math.min(silenceNs, nowNs - openUntilNs) < timeoutNs;
         final boolean areOthersPrompt = nowNs - promptAnswerNs < timeoutNs / 2;
-        final boolean hasLoad = load.underWay() >= LOWEST_BOUND || load.hasWaiters();
+        final boolean hasLoad = load.underWay() >= Bound.LOWEST || load.hasWaiters();
         return limit != NONE && hasLoad && !usual.isPrompt(delayNs) && !isOutage && !isHurried && !areOthersPrompt;
     }
 

@@ -77,6 +77,11 @@ public final class Overload {
         return false;
     }
 
+    /** Whether an answer has just come without a wait. */
+    public boolean isServedPromptly() {
+        return limits.stream().anyMatch(limit -> limit.isServedPromptly(env.nowNs()));
+    }
+
     /** Whether the nodes answer, but late. */
     public boolean isServedSlowly() {
         for (int i = 0; i < limits.size(); i++) {

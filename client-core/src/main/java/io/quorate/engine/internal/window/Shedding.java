@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. A race moves the cut-off for a moment.
  */
 public final class Shedding {
+    private static final int STRICT_TIMEOUTS = 2;
+
     private final AdaptiveLimit limit;
     private final AdaptiveLimit.Settings settings;
 
@@ -19,8 +21,8 @@ public final class Shedding {
     // The first and the last of a series of calls that ran out of time.
     private volatile long firstShedNs;
     private volatile long lastShedNs;
-    /** Whether an operation has failed under the present control. Until then waiters take their chance, since the peak may be short. */
-    private volatile boolean hasFailed;
+    /** Until then, waiters need ample time. Otherwise they take their chance, since the peak may be short, or over. */
+    private volatile long strictUntilNs;
 
     Shedding(final AdaptiveLimit limit, final AdaptiveLimit.Settings settings, final long nowNs) {
         this.limit = limit;
@@ -29,11 +31,12 @@ public final class Shedding {
         this.overflowNs = progressNs;
         this.firstShedNs = progressNs;
         this.lastShedNs = progressNs;
+        this.strictUntilNs = progressNs;
     }
 
     void onControl(final long nowNs) {
         controlNs = nowNs;
-        hasFailed = false;
+        strictUntilNs = nowNs;
     }
 
     /** An operation begins to wait. It {@code overflows} if even the full window would not take it. */
@@ -47,16 +50,20 @@ public final class Shedding {
     }
 
     /** An operation has timed out. */
-    public void onFailure(final long timeoutNs) {
-        if (!hasFailed && !settings.isHurried(timeoutNs)) {
-            hasFailed = true;
+    public void onFailure(final long timeoutNs, final long nowNs) {
+        if (!settings.isHurried(timeoutNs)) {
+            strictUntilNs = nowNs + STRICT_TIMEOUTS * settings.timeoutNs();
         }
+    }
+
+    private boolean isStrict(final long nowNs) {
+        return limit.isControlled() && nowNs - strictUntilNs < 0;
     }
 
     /** A waiter that only the limit holds back gets more time, since the full window would have sent it. */
     public long latestBeginNs(final long deadlineNs, final long timeoutNs) {
         final boolean hasMetOverflow = deadlineNs - overflowNs <= timeoutNs;
-        return limit.isReduced() && !hasMetOverflow && !(hasFailed && limit.isControlled())
+        return limit.isReduced() && !hasMetOverflow && !isStrict(deadlineNs - timeoutNs / 4)
                 ? deadlineNs - timeoutNs / 8
                 : OperationLimits.latestBeginNs(deadlineNs - timeoutNs, deadlineNs);
     }
@@ -68,7 +75,7 @@ public final class Shedding {
                 && deadlineNs - nowNs >= reserveNs(nowNs, timeoutNs, progress != null && progress.hasBegun())) {
             return false;
         }
-        onFailure(timeoutNs);
+        onFailure(timeoutNs, nowNs);
         if (settings.isAdaptive() && !settings.isHurried(timeoutNs)) {
             if (!hasShedLately(nowNs)) {
                 firstShedNs = nowNs;
@@ -91,7 +98,7 @@ public final class Shedding {
             final boolean keepsShedding = hasShedLately(nowNs) && lastShedNs - firstShedNs > settings.timeoutNs();
             return keepsShedding && !hasBegun && leadNs > 0 ? quarterNs + leadNs / 4 : 0;
         }
-        if (!hasFailed) {
+        if (!isStrict(nowNs)) {
             // At first, the mean delay is still that of the queue which is draining.
             final long expectedNs = nowNs - controlNs > settings.timeoutNs() ? Math.min(timeoutNs, neededNs) / 2 : 0;
             return Math.max(expectedNs, Math.min(quarterNs, limit.lastOperationNs()));

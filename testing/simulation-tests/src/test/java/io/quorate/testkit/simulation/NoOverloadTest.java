@@ -5,6 +5,7 @@ import static io.quorate.testkit.simulation.LoadedCluster.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.testkit.simulation.LoadedCluster.Job;
 import io.quorate.testkit.simulation.LoadedCluster.Result;
 import java.util.List;
@@ -211,6 +212,23 @@ final class NoOverloadTest {
 
         final long failed = load.count(call -> call.client() == 0 && call.result() != Result.SUCCEEDED);
         assertTrue(failed == 0, failed + " of 900 calls have failed, with seed " + LoadedCluster.SEED);
+    }
+
+    @Test
+    void shouldKeepADistantLeaseWhenOneNodeRestartsAndAnotherHangs() {
+        final LoadedCluster load = new LoadedCluster(3, 1, client -> true);
+        load.cluster.peerNetwork().routes().forEach(route -> route.cut(true, true, -1));
+        load.setDistance(150 * MS);
+        load.offer(0, Job.PUT, 20, load.world.nowNs() + 30 * SECOND);
+        load.run(5 * SECOND);
+        final LeaseHolder lease = Peak.acquire(load, 0);
+
+        final SimulatedNode first = load.cluster.nodes().get(0);
+        first.restart(first.storage().folder(), SimulatedNode.Options.RIGHT, 2_500 * MS);
+        load.cluster.network().route(0, 1).hold(load.world.nowNs() + 20 * SECOND);
+        load.run(12 * SECOND);
+
+        assertTrue(lease.isHeld(), "seed " + LoadedCluster.SEED);
     }
 
     private static int requestsOf(final Job job) {

@@ -123,7 +123,7 @@ record Peak(int clients, double factor, Job job, Values values, Twist twist) {
         return load;
     }
 
-    private static LeaseHolder acquire(final LoadedCluster load, final int client) {
+    static LeaseHolder acquire(final LoadedCluster load, final int client) {
         final CompletableFuture<Optional<LeaseHolder>> lease = load.atomic(client)
                 .newWaiter(
                         LoadedCluster.key(-1 - client),
