@@ -30,9 +30,10 @@ public final class Hints {
     public static Optional<String> onAbsent(
             final QuorateClient client, final Item.Kind kind, final byte[] key, final String command) {
         if (exists(client, kind.other(), key)) {
+            final String ofAtomicKeys = command.equals("watch") ? "watch --atomic" : "atomic " + command;
             return Optional.of(
                     kind == Item.Kind.PLAIN
-                            ? "only an atomic key has this name: use 'quorate atomic " + command + "'"
+                            ? "only an atomic key has this name: use 'quorate " + ofAtomicKeys + "'"
                             : "only a plain key has this name: use 'quorate " + command + "'");
         }
         return key.length > 0 && key[key.length - 1] == '*'

@@ -7,6 +7,7 @@ import io.quorate.GetResult;
 import io.quorate.QuorateClient;
 import io.quorate.WatchListener;
 import io.quorate.error.QuorateException;
+import io.quorate.load.cli.data.Hints;
 import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.data.ItemJson;
 import io.quorate.load.cli.data.SafeText;
@@ -68,11 +69,11 @@ public final class WatchCommand extends KeyCommand {
         // Closing the client ends its watch.
         try (QuorateClient connected = connect()) {
             if (isAtomic) {
-                final Printer<AtomicValue> printer = new Printer<>(key, found -> Item.of(key, found));
+                final Printer<AtomicValue> printer = new Printer<>(connected, key, found -> Item.of(key, found));
                 connected.atomic().watch(key, printer);
                 return AtomicOperations.explained(printer::awaitExitCode);
             }
-            final Printer<GetResult> printer = new Printer<>(key, found -> Item.of(key, found));
+            final Printer<GetResult> printer = new Printer<>(connected, key, found -> Item.of(key, found));
             connected.watch(key, printer);
             return printer.awaitExitCode();
         }
@@ -95,12 +96,14 @@ public final class WatchCommand extends KeyCommand {
 
     /** Prints on the listener's thread, so that a slow reader gets the latest value and nothing piles up. */
     private final class Printer<T> implements WatchListener<T> {
+        private final QuorateClient client;
         private final byte[] key;
         private final Function<T, @Nullable Item> toItem;
         private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
         private long printed;
 
-        Printer(final byte[] key, final Function<T, @Nullable Item> toItem) {
+        Printer(final QuorateClient client, final byte[] key, final Function<T, @Nullable Item> toItem) {
+            this.client = client;
             this.key = key;
             this.toItem = toItem;
         }
@@ -113,6 +116,10 @@ public final class WatchCommand extends KeyCommand {
             final Item item = toItem.apply(found);
             if (!isAtomic && item != null && isFromTheFuture(item.version())) {
                 warnOfFuture(item.version());
+            }
+            if (item == null && printed == 0) {
+                Hints.onAbsent(client, isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN, key, "watch")
+                        .ifPresent(WatchCommand.this::warn);
             }
             print(key, item);
             printed++;

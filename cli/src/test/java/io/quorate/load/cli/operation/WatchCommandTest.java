@@ -68,7 +68,17 @@ class WatchCommandTest {
         assertEquals("value\t\n", first("line"));
         writer.putBytes("line", new byte[] {'a', '\n', '\\', -1});
         assertEquals("value\ta\\x0a\\x5c\\xff\n", first("--key-hex=6c696e65"));
-        assertEquals("absent\n", first("--atomic", "line"));
+        assertEquals("absent\n", first("--atomic", "no-line"));
+    }
+
+    @Test
+    void shouldNameTheFlagWhenOnlyAnAtomicKeyHasTheName() {
+        writer.atomic().set("hinted", "1");
+
+        final Cli.Result result = Cli.run(watch("--count=1", "hinted"));
+
+        assertEquals("absent\n", result.out());
+        assertTrue(result.err().contains("use 'quorate watch --atomic'"), result::toString);
     }
 
     @Test
