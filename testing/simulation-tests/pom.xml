@@ -25,6 +25,11 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-near-cache</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-testkit</artifactId>
       <scope>test</scope>
     </dependency>

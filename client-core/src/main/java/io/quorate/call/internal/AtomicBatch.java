@@ -71,11 +71,10 @@ public final class AtomicBatch<T, R> extends Batch<T, R> {
 
     private final class Item extends Single implements AtomicCall.Handler {
 
-        private final int index;
         private @Nullable AtomicCall call;
 
         Item(final int index) {
-            this.index = index;
+            super(index);
         }
 
         @Override

@@ -5,6 +5,7 @@ import static io.quorate.call.internal.BatchStage.Simple.ENDED;
 import static io.quorate.call.internal.BatchStage.Simple.RUNNING;
 
 import io.quorate.engine.internal.OpenBatches;
+import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
@@ -172,6 +173,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     final void abort() {
         stage.updateAndGet(now -> now == ENDED ? ENDED : CANCELLED);
         open.toList().forEach(OpenOperations.Operation::cancel);
+        if (entries.shared() != null && tryEnd()) {
+            fail(cancelled());
+        }
         pump();
     }
 
@@ -288,7 +292,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         } else if (mayPostpone && calls.engine().lacksQuorum(key, calls.quorumOf(kind))) {
             order.postpone();
         } else {
-            return tryBegin(newSingle(index), key, value, leftNs, now);
+            return tryBeginOrJoin(index, key, value, leftNs, now);
         }
         return true;
     }
@@ -305,6 +309,24 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         return onlyReads()
                 && entries.size() > calls.batchConcurrency()
                 && calls.engine().mayLackQuorum(calls.quorumOf(kind));
+    }
+
+    private boolean tryBeginOrJoin(
+            final int index, final byte[] key, final byte[] value, final long leftNs, final BatchStage now) {
+        final SharedGets shared = entries.shared();
+        if (shared != null && !shared.tryClaim(index)) {
+            return tryBegin(new Joined(index, shared), key, value, leftNs, now);
+        }
+        final boolean hasBegun = tryBegin(newSingle(index), key, value, leftNs, now);
+        if (!hasBegun && shared != null) {
+            shared.release(index);
+        }
+        return hasBegun;
+    }
+
+    final @Nullable ReadObserver observerOfKey(final int index) {
+        final SharedGets shared = entries.shared();
+        return shared == null ? null : shared.observerOf(index);
     }
 
     private boolean tryBegin(
@@ -423,6 +445,10 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             fail(fault);
             abort();
         }
+        final SharedGets shared = entries.shared();
+        if (shared != null) {
+            shared.failClaims(fault);
+        }
     }
 
     private boolean tryEnd() {
@@ -490,7 +516,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
         /** From now on it can be cancelled. */
         final void onStarted() {
-            if (open.add(this) && (stage.get() == CANCELLED || stage.get() == ENDED)) {
+            if (entries.shared() == null && open.add(this) && (stage.get() == CANCELLED || stage.get() == ENDED)) {
                 cancelAtStart();
             }
         }
@@ -518,9 +544,44 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
     /** A key with an operation of its own. */
     abstract class Single extends Member {
+        final int index;
+
+        Single(final int index) {
+            this.index = index;
+        }
+
+        @Override
+        public final @Nullable ReadObserver observer() {
+            return observerOfKey(index);
+        }
 
         /** The engine starts, refuses or defers it. */
         abstract void begin(byte[] key, byte[] value, long leftNs);
+    }
+
+    /** A key that waits for the get of another call. */
+    private final class Joined extends Single {
+        private final SharedGets shared;
+
+        Joined(final int index, final SharedGets shared) {
+            super(index);
+            this.shared = shared;
+        }
+
+        @Override
+        void begin(final byte[] key, final byte[] value, final long leftNs) {
+            final GuardedTrace trace = beginTrace();
+            shared.join(index, error -> {
+                final QuorateException failure = error instanceof QuorateException known ? known : null;
+                if (trace != null) {
+                    trace.onEnd(failure);
+                }
+                if (failure != null) {
+                    keyFailed(index, failure);
+                }
+                onEnded(1, error == null ? 1 : 0, failure == null ? error : null);
+            });
+        }
     }
 
     /** The thread of a blocking call. It queues for capacity on behalf of the keys, as for a single call. */

@@ -1,6 +1,7 @@
 package io.quorate.call.internal;
 
 import io.quorate.error.QuorateException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys and values of a {@link Batch}, and the places of their results.
@@ -26,6 +27,11 @@ public interface BatchEntries<T, R> {
     /** Whether the next plain writes should fetch the values that they replace. */
     default boolean wantsPrevious() {
         return false;
+    }
+
+    /** Null unless it fills a near cache. */
+    default @Nullable SharedGets shared() {
+        return null;
     }
 
     void succeeded(int index, T result);

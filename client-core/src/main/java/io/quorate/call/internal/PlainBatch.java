@@ -4,8 +4,10 @@ import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.Chunk;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.Engine;
+import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -118,11 +120,10 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
 
     private final class Item extends Single implements Chunk.Successor {
 
-        private final int index;
         private long id;
 
         Item(final int index) {
-            this.index = index;
+            super(index);
         }
 
         @Override
@@ -177,6 +178,7 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
         private int firstNumber;
         private int offeredCount;
         private int offeredBytes;
+        private int claimedCount;
         private int decidedCount;
         private int successes;
 
@@ -191,8 +193,28 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
             id = calls.engine().beginChunk(this, leftNs);
             if (id != Engine.NO_OPERATION) {
                 onStarted();
+                return true;
             }
-            return id != Engine.NO_OPERATION;
+            for (int position = 0; position < claimedCount; position++) {
+                Objects.requireNonNull(entries.shared()).release(first + position);
+            }
+            return false;
+        }
+
+        @Override
+        public boolean tryClaim(final int position) {
+            final SharedGets shared = entries.shared();
+            if (shared == null) {
+                return true;
+            }
+            final boolean isClaimed = shared.tryClaim(first + position);
+            claimedCount += isClaimed ? 1 : 0;
+            return isClaimed;
+        }
+
+        @Override
+        public @Nullable ReadObserver observerOf(final int position) {
+            return observerOfKey(first + position);
         }
 
         @Override

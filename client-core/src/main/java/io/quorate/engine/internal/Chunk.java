@@ -1,6 +1,7 @@
 package io.quorate.engine.internal;
 
 import io.quorate.engine.OperationView;
+import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.metrics.OperationKind;
 import org.jspecify.annotations.Nullable;
@@ -62,4 +63,14 @@ public interface Chunk extends TraceSource {
 
     /** {@code fault} says why some keys have got no result, for example a lack of memory. */
     void onEnd(@Nullable Throwable fault);
+
+    /** The last step before a key is added. If it returns false, the chunk ends before that key. */
+    default boolean tryClaim(final int position) {
+        return true;
+    }
+
+    /** Null unless the get of a claimed key makes a local copy. */
+    default @Nullable ReadObserver observerOf(final int position) {
+        return null;
+    }
 }

@@ -590,7 +590,7 @@ public final class QuorumEngine implements Engine {
         if (type.isInstance(batches)) {
             return type.cast(batches);
         }
-        for (final Object part : List.of(stamps, feeds, copyReads, watches, rings)) {
+        for (final Object part : List.of(stamps, feeds, copyReads, watches, rings, overload)) {
             if (type.isInstance(part)) {
                 return type.cast(part);
             }

@@ -371,11 +371,6 @@ public final class OperationState {
         return found.staleReplicas();
     }
 
-    /** {@return bit mask of the replicas that have answered with the candidate or an older version} */
-    public int replicasNotAhead() {
-        return found.votes();
-    }
-
     /** {@return the version that a put or delete stores, and what it learnt} */
     public Write write() {
         return write;

@@ -293,8 +293,7 @@ final class Pairs {
                 purgedUpTo,
                 isShortSet ? new Clocks(NO_CLOCKS, askedNs, nowNs) : clocks(nowNs),
                 fate,
-                (byte) (isQueued() ? queues.marks() : 0),
-                (byte) answeredMask);
+                (byte) (isQueued() ? queues.marks() : 0));
     }
 
     private Clocks clocks(final long nowNs) {

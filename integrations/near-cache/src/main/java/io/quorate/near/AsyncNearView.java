@@ -3,6 +3,7 @@ package io.quorate.near;
 import io.quorate.KeyResult;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -42,12 +43,12 @@ public final class AsyncNearView<R> {
     }
 
     /**
-     * Reads many keys. Each miss has the whole timeout, and a failed one does not fail the call. It is no snapshot.
+     * Reads many keys. The misses are one batch of the client, and a failed one does not fail the call. It is no snapshot.
      *
      * @param keys the keys
      * @return a result or an error for each, in their order
      */
     public CompletableFuture<Map<String, KeyResult<R>>> getAll(final Collection<String> keys) {
-        return new NearBatch<>(copies, keys).start();
+        return copies.getAllAsync(List.copyOf(keys));
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.near;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.quorate.KeyResult;
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.ManagedFuture;
@@ -16,10 +17,14 @@ import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.QuorateException;
+import io.quorate.metrics.OperationKind;
+import io.quorate.engine.internal.feed.Staleness;
 import io.quorate.time.Env;
 import io.quorate.validation.KeyText;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
@@ -28,22 +33,30 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of a near cache. Caffeine decides what stays, and each entry's {@link Copy} whether it may be served. A key is a string, or a buffer.
+ * The calls of a near cache. A key is a string, or a buffer.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class LocalCopies<R> {
     private static final String OPERATION = "get";
 
+    /** Of a blocking batch whose keys keep sharing gets that a full client refuses. */
+    private static final int MAX_ROUNDS = 8;
+
     /** {@code impliedPrefix} is put before each key: the prefix of a typed map, or nothing. */
     record Options(
             String prefix,
             String impliedPrefix,
             boolean isAtomic,
-            long maxStalenessNs,
+            Staleness staleness,
             long maxBytes,
             long timeoutNs,
-            boolean sharesResults) {}
+            boolean sharesResults) {
+
+OperationKind kind() {
+return isAtomic ? OperationKind.ATOMIC_GET : OperationKind.GET;
+}
+}
 
     private final Calls calls;
     private final Options options;
@@ -51,16 +64,9 @@ final class LocalCopies<R> {
     private final byte[] prefix;
     private final Env env;
     private final AtomicEngine engine;
-    private final Feeds feeds;
-    private final CopyReads reads;
     private final BlockingCalls blocking;
-    private final Feed feed;
-    private final Cache<Object, NearEntry<R>> entries;
-    private final LongAdder hits = new LongAdder();
-    private final LongAdder misses = new LongAdder();
-    private final LongAdder loads = new LongAdder();
-    private final LongAdder evictions = new LongAdder();
-    private volatile boolean isClosed;
+    private final EntryTable<R> table;
+    private final Refresher<R> refresher;
 
     LocalCopies(final Calls calls, final Options options, final BiFunction<byte[], KeyState, R> reader) {
         this.calls = calls;
@@ -69,20 +75,10 @@ final class LocalCopies<R> {
         this.prefix = calls.encode("prefix", options.prefix());
         this.env = calls.env();
         this.engine = calls.engine().part(AtomicEngine.class);
-        this.feeds = calls.engine().part(Feeds.class);
-        this.reads = calls.engine().part(CopyReads.class);
         this.blocking = new BlockingCalls(calls, BlockingCalls.MARGIN_NS);
         checkQuorums();
-        this.entries = Caffeine.newBuilder()
-                .executor(Runnable::run)
-                .maximumWeight(options.maxBytes())
-                .weigher((final Object key, final NearEntry<R> entry) -> entry.weight(options.sharesResults() ? 2 : 1))
-                .evictionListener((key, entry, cause) -> {
-                    Objects.requireNonNull(entry).copy.drop();
-                    evictions.increment();
-                })
-                .build();
-        this.feed = feeds.subscribe(prefix, options.maxStalenessNs());
+        this.table = new EntryTable<>(calls, options, prefix);
+        this.refresher = new Refresher<>(calls, options, table);
     }
 
     /** Also at each miss, since a client that connects in the background learns N later. */
@@ -103,74 +99,119 @@ final class LocalCopies<R> {
         return hit == null ? awaitMiss(key) : resultOf(hit);
     }
 
+    @Nullable NearEntry<R> hitOf(final Object key) {
+        final NearEntry<R> entry = table.find(key);
+        final long nowNs = env.nowNs();
+        if (entry == null || entry.state() == null || !table.isFresh(entry, nowNs)) {
+            return null;
+        }
+        if (entry.copy.isDueForCheck(nowNs)) {
+            refresher.check(key, entry);
+        }
+        table.hits.increment();
+        return entry;
+    }
+
     private R awaitMiss(final Object key) {
-        checkMayBlock();
+        blocking.check(OPERATION);
+        final long deadlineNs = env.nowNs() + options.timeoutNs();
+        final KeyLoad<R> load = awaitLoad(() -> newLoad(key), options.timeoutNs());
+        while (deadlineNs - env.nowNs() > 0 && load.tryReset()) {
+            awaitLoad(() -> load, deadlineNs - env.nowNs());
+        }
+        try {
+            return resultOf(load.result());
+        } catch (final QuorateException error) {
+            // That of the deciding thread is useless.
+            error.setStackTrace(new Throwable().getStackTrace());
+            throw error;
+        }
+    }
+
+    private KeyLoad<R> awaitLoad(final Supplier<KeyLoad<R>> onceAdmitted, final long timeoutNs) {
         final WaitingCaller caller = new WaitingCaller();
-        final NearEntry<R> entry =
-                calls.gate().retry(caller, 0, options.timeoutNs(), leftNs -> load(key, caller, leftNs));
-        final ManagedFuture<NearEntry<R>> ended = newFuture();
-        entry.onEnd(true, () -> settle(ended, () -> checked(entry)));
-        return resultOf(await(ended, 1));
+        final KeyLoad<R> load = calls.gate().retry(caller, 0, timeoutNs, leftNs -> onceAdmitted.get().start(caller, leftNs));
+        final ManagedFuture<KeyLoad<R>> ended = newFuture(() -> {});
+        load.onEnd(true, timeoutNs, () -> ended.resolve(load));
+        return blocking.await(ended, timeoutNs, OPERATION);
     }
 
     CompletableFuture<R> getAsync(final Object key) {
-        final ManagedFuture<R> future = newFuture();
+        final NearEntry<R> hit = hitOf(key);
+        if (hit != null) {
+            return completed(() -> resultOf(hit));
+        }
+        final ManagedFuture<R> future = newFuture(() -> {});
         try {
-            final NearEntry<R> entry = entryOf(key);
-            entry.onEnd(false, () -> settle(future, () -> resultOf(entry)));
+            final KeyLoad<R> load = newLoad(key).start(null, options.timeoutNs());
+            load.onEnd(false, options.timeoutNs(), () -> settle(future, () -> resultOf(load.result())));
         } catch (final QuorateException invalid) {
             future.reject(invalid);
         }
         return future;
     }
 
-    /** One that may be served, now or when its get has ended. */
-    NearEntry<R> entryOf(final Object key) {
-        final NearEntry<R> hit = hitOf(key);
-        return hit == null ? load(key, null, options.timeoutNs()) : hit;
-    }
-
-    private @Nullable NearEntry<R> hitOf(final Object key) {
-        final NearEntry<R> entry = entries.getIfPresent(key);
-        if (entry == null || entry.state() == null || !isFresh(entry)) {
-            return null;
+    Map<String, KeyResult<R>> getAll(final List<String> keys) {
+        blocking.check(OPERATION);
+        final NearBatch<R> all = new NearBatch<>(this, keys);
+        List<KeyLoad<R>> open = all.loads;
+        for (int round = 1; !open.isEmpty(); round++) {
+            blocking.await(LoadBatch.of(calls, options, open).startBlocking(), options.timeoutNs(), OPERATION);
+            checkQuorumsOfLoads();
+            open = round == MAX_ROUNDS ? List.of() : open.stream().filter(KeyLoad::tryReset).toList();
         }
-        hits.increment();
-        return entry;
+        return all.results();
     }
 
-    private boolean isFresh(final NearEntry<R> entry) {
-        return entry.copy.isFresh(env.nowNs(), env.wallMs()) && engine.isRunning();
+    /** The client may have connected only during a batch. */
+    private void checkQuorumsOfLoads() {
+        try {
+            checkQuorums();
+        } catch (final IllegalStateException tooWeak) {
+            table.invalidateAll();
+            throw tooWeak;
+        }
     }
 
-    private NearEntry<R> load(final Object key, final @Nullable WaitingCaller caller, final long timeoutNs) {
+    CompletableFuture<Map<String, KeyResult<R>>> getAllAsync(final List<String> keys) {
+        try {
+            final NearBatch<R> all = new NearBatch<>(this, keys);
+            return all.loads.isEmpty()
+                    ? completed(all::results)
+                    : after(LoadBatch.of(calls, options, all.loads).start(), all::results);
+        } catch (final RuntimeException invalid) {
+            return CompletableFuture.failedFuture(invalid);
+        }
+    }
+
+    private <T> CompletableFuture<T> after(final CompletableFuture<Boolean> batch, final Supplier<T> result) {
+        if (batch.isDone() && !batch.isCompletedExceptionally()) {
+            return completed(result);
+        }
+        final ManagedFuture<T> future = newFuture(() -> batch.cancel(false));
+        final var unused = batch.whenComplete((hasSucceeded, fault) -> {
+            if (fault == null) {
+                engine.complete(List.of(() -> settle(future, result)));
+            } else if (!batch.isCancelled()) {
+                engine.complete(List.of(() -> future.reject(fault)));
+            }
+        });
+        return future;
+    }
+
+    KeyLoad<R> newLoad(final Object key) {
+        if (table.isClosed()) {
+            throw new IllegalStateException(
+                    "the near cache of \"" + options.prefix() + "\" is closed: build a new one");
+        }
         final byte[] bytes = bytesOf(key);
         checkQuorums();
-        misses.increment();
-        final boolean[] isNew = new boolean[1];
-        final NearEntry<R> entry = entries.asMap().compute(key, (same, held) -> {
-            if (held != null && isFresh(held)) {
-                return held;
-            }
-            if (held != null) {
-                held.copy.drop();
-            }
-            isNew[0] = true;
-            return new NearEntry<>(bytes, feeds.newCopy(feed, bytes, options.isAtomic()));
-        });
-        if (isNew[0]) {
-            loads.increment();
-            reads.read(entry.copy, bytes, options.isAtomic(), timeoutNs, new Load(key, entry, caller));
-        }
-        return entry;
+        table.misses.increment();
+        return new KeyLoad<>(table, env, key, bytes);
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // they wrap whole arrays
     private byte[] bytesOf(final Object key) {
-        if (isClosed) {
-            throw new IllegalStateException(
-                    "the near cache of \"" + options.prefix() + "\" is closed: build a new one");
-        }
         final byte[] given = key instanceof ByteBuffer buffer ? buffer.array() : calls.encode("key", (String) key);
         if (!options.impliedPrefix().isEmpty()) {
             return ByteBuffer.allocate(prefix.length + given.length)
@@ -186,55 +227,12 @@ final class LocalCopies<R> {
         return given;
     }
 
-    private final class Load implements CopyReads.Handler {
-        private final Object key;
-        private final NearEntry<R> entry;
-        private final @Nullable WaitingCaller caller;
-
-        Load(final Object key, final NearEntry<R> entry, final @Nullable WaitingCaller caller) {
-            this.key = key;
-            this.entry = entry;
-            this.caller = caller;
-        }
-
-        @Override
-        public @Nullable WaitingCaller caller() {
-            return caller;
-        }
-
-        @Override
-        public void onState(final KeyState state) {
-            end(entry.end(state, null));
-        }
-
-        @Override
-        public void onError(final Throwable error) {
-            end(entry.end(null, error));
-        }
-
-        private void end(final NearEntry.Waiters waiters) {
-            try {
-                if (entry.state() == null || isClosed) {
-                    remove(key, entry);
-                } else {
-                    // So that its value is weighed.
-                    entries.asMap().replace(key, entry, entry);
-                }
-            } finally {
-                waiters.ofBlocked().forEach(Runnable::run);
-                if (!waiters.ofFutures().isEmpty()) {
-                    engine.complete(waiters.ofFutures());
-                }
-            }
-        }
-    }
-
-    /** For an entry whose get has ended. Throws that get's error. */
+    /** For an entry whose get has succeeded. */
     R resultOf(final NearEntry<R> entry) {
         R result = entry.shared;
         if (result == null) {
             result = reader.apply(
-                    entry.key, Objects.requireNonNull(checked(entry).state()));
+                    entry.key, Objects.requireNonNull(entry.state()));
             if (options.sharesResults()) {
                 entry.shared = result;
             }
@@ -242,30 +240,16 @@ final class LocalCopies<R> {
         return result;
     }
 
-    private NearEntry<R> checked(final NearEntry<R> entry) {
-        if (entry.state() != null) {
-            return entry;
-        }
-        if (entry.error() instanceof Error fatal) {
-            throw fatal;
-        }
-        throw (RuntimeException) Objects.requireNonNull(entry.error());
-    }
-
-    // ---- waiting
-
-    int batchConcurrency() {
-        return calls.batchConcurrency();
-    }
-
-    <T> ManagedFuture<T> newFuture() {
+    private <T> ManagedFuture<T> newFuture(final Runnable onCancel) {
         final ManagedFuture<T> future = new ManagedFuture<>(calls, null);
-        future.onAbort(
-                () -> future.reject(new OperationCancelledException("the read was cancelled", ErrorDetails.TRANSIENT)));
+        future.onAbort(() -> {
+            onCancel.run();
+            future.reject(new OperationCancelledException("the read was cancelled", ErrorDetails.TRANSIENT));
+        });
         return future;
     }
 
-    static <T> void settle(final ManagedFuture<T> future, final Supplier<T> result) {
+    private static <T> void settle(final ManagedFuture<T> future, final Supplier<T> result) {
         try {
             future.resolve(result.get());
         } catch (final Throwable error) {
@@ -273,34 +257,25 @@ final class LocalCopies<R> {
         }
     }
 
-    void checkMayBlock() {
-        blocking.check(OPERATION);
+    private <T> CompletableFuture<T> completed(final Supplier<T> result) {
+        final ManagedFuture<T> future = new ManagedFuture<>(calls, null);
+        settle(future, result);
+        return future;
     }
 
-    /** Waits for so many gets, one after the other. */
-    <T> T await(final ManagedFuture<T> future, final int gets) {
-        return blocking.await(
-                future, (long) Math.min((double) gets * options.timeoutNs(), Long.MAX_VALUE / 4.0), OPERATION);
+    void invalidate(final Object key) {
+        table.invalidate(key, bytesOf(key));
+    }
+
+    void invalidateAll() {
+        table.invalidateAll();
     }
 
     NearCacheStats stats() {
-        return new NearCacheStats(
-                hits.sum(),
-                misses.sum(),
-                loads.sum(),
-                evictions.sum(),
-                entries.estimatedSize(),
-                entries.policy().eviction().orElseThrow().weightedSize().orElseThrow());
+        return table.stats();
     }
 
     void close() {
-        isClosed = true;
-        feeds.unsubscribe(feed);
-        entries.asMap().forEach(this::remove);
-    }
-
-    private void remove(final Object key, final NearEntry<R> entry) {
-        entry.copy.drop();
-        entries.asMap().remove(key, entry);
+        table.close();
     }
 }

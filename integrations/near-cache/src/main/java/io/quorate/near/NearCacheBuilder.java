@@ -6,6 +6,7 @@ import io.quorate.GetResult;
 import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.Values;
 import io.quorate.engine.internal.local.KeyState;
+import io.quorate.engine.internal.feed.Staleness;
 import io.quorate.validation.OptionChecks;
 import java.time.Duration;
 import java.util.Objects;
@@ -29,6 +30,7 @@ public final class NearCacheBuilder {
     private long maxBytes = DEFAULT_BYTES;
     private long timeoutNs;
     private boolean sharesResults;
+    private boolean refreshesAhead;
 
     NearCacheBuilder(final Calls calls, final String prefix) {
         this.calls = calls;
@@ -87,6 +89,18 @@ public final class NearCacheBuilder {
      */
     public NearCacheBuilder shareResults() {
         sharesResults = true;
+        return this;
+    }
+
+    /**
+     * Keeps serving a copy that another client has outdated, while a get in the background replaces it. Readers of busy keys then rarely wait.
+     * The guarantee is the same, but a change may take all of {@code maxStaleness} to arrive, even without failures.
+     *
+     * @return this builder
+     * @since 0.8.0
+     */
+    public NearCacheBuilder refreshAhead() {
+        refreshesAhead = true;
         return this;
     }
 
@@ -150,7 +164,7 @@ public final class NearCacheBuilder {
     private <R> LocalCopies<R> copies(
             final boolean isAtomic, final String impliedPrefix, final BiFunction<byte[], KeyState, R> reader) {
         final LocalCopies.Options options = new LocalCopies.Options(
-                prefix, impliedPrefix, isAtomic, maxStaleness.toNanos(), maxBytes, timeoutNs, sharesResults);
+                prefix, impliedPrefix, isAtomic, new Staleness(maxStaleness.toNanos(), refreshesAhead), maxBytes, timeoutNs, sharesResults);
         return new LocalCopies<>(calls, options, reader);
     }
 }

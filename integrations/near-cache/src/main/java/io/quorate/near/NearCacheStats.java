@@ -5,7 +5,7 @@ package io.quorate.near;
  *
  * @param hits reads that a copy has answered at once
  * @param misses reads that have waited for a get
- * @param loads the gets that it has begun
+ * @param loads the gets that it has begun, also in the background
  * @param evictions copies that had to make room
  * @param size the number of copies, outdated ones included
  * @param bytes about how much of the heap they take

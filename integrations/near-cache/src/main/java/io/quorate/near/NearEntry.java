@@ -24,6 +24,8 @@ final class NearEntry<R> {
 
     private volatile @Nullable KeyState state;
     private @Nullable Throwable error;
+    private boolean isJoined;
+    private boolean isWithdrawn;
 
     /** Null once the get has ended. */
     private @Nullable Waiters waiters = new Waiters(new ArrayList<>(), new ArrayList<>());
@@ -46,6 +48,18 @@ final class NearEntry<R> {
         return error;
     }
 
+    /** Lets a further caller rely on its get. */
+    synchronized boolean tryShare() {
+        isJoined = !isWithdrawn;
+        return isJoined;
+    }
+
+    /** If true, its get never has to start. */
+    synchronized boolean tryWithdraw() {
+        isWithdrawn = !isJoined;
+        return isWithdrawn;
+    }
+
     /** The key is held as bytes, and as a string of up to two bytes per character. */
     int weight(final int valueCopies) {
         final KeyState known = state;
@@ -63,9 +77,12 @@ final class NearEntry<R> {
         task.run();
     }
 
-    /** Takes one of the two. Returns the waiters. */
+    /** Takes one of the two, unless it has ended. Returns the waiters. */
     synchronized Waiters end(final @Nullable KeyState found, final @Nullable Throwable cause) {
-        final Waiters all = waiters == null ? new Waiters(List.of(), List.of()) : waiters;
+        final Waiters all = waiters;
+if (all == null) {
+return new Waiters(List.of(), List.of());
+}
         state = found;
         error = cause;
         waiters = null;

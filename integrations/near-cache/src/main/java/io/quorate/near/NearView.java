@@ -3,6 +3,7 @@ package io.quorate.near;
 import io.quorate.KeyResult;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -48,13 +49,43 @@ public sealed class NearView<R> implements AutoCloseable permits NearCache {
     }
 
     /**
-     * Reads many keys. Each miss has the whole timeout, and a failed one does not fail the call. It is no snapshot.
+     * Reads many keys. The misses are one batch of the client, and a failed one does not fail the call. It is no snapshot.
      *
      * @param keys the keys
      * @return a result or an error for each, in their order
      */
     public Map<String, KeyResult<R>> getAll(final Collection<String> keys) {
-        return new NearBatch<>(copies, keys).await();
+        return copies.getAll(List.copyOf(keys));
+    }
+
+    /**
+     * Drops this cache's copy of a key. A read that begins after this returns misses no write that was acknowledged before it was called.
+     *
+     * @param key the whole key; for a typed map, the key within it
+     * @throws IllegalArgumentException if it does not begin with the prefix
+     * @since 0.8.0
+     */
+    public void invalidate(final String key) {
+        copies.invalidate(key);
+    }
+
+    /**
+     * Like {@link #invalidate(String)}, for bytes.
+     *
+     * @param key the key
+     * @since 0.8.0
+     */
+    public void invalidate(final byte[] key) {
+        copies.invalidate(ByteBuffer.wrap(key));
+    }
+
+    /**
+     * Like {@link #invalidate(String)}, for all keys.
+     *
+     * @since 0.8.0
+     */
+    public void invalidateAll() {
+        copies.invalidateAll();
     }
 
     /** {@return the same copies with a future-based API} */

@@ -40,6 +40,7 @@ import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.inprocess.EmbeddedNode;
 import io.quorate.transport.inprocess.FaultPlan;
 import io.quorate.version.Version;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -528,6 +529,55 @@ class NearCacheTest {
                 NearCache cache = NearCache.builder(alone, "").build()) {
             assertFalse(cache.get("k").found());
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldReadByQuorumWhenAKeyIsInvalidatedUnderEitherName(final Kind kind) {
+        final NearView<?> cache = kind.build(near(withoutFeed()).refreshAhead());
+        final String key = kind.key("key");
+        final List<Runnable> ways =
+                List.of(() -> cache.invalidate(key), () -> cache.invalidate(bytes(key)), cache::invalidateAll);
+
+        for (final Runnable way : ways) {
+            assertEquals(cache.get(key), cache.get(bytes(key)));
+            kind.map(writer).put("key", ways.indexOf(way));
+            way.run();
+            assertEquals(kind.byQuorum(writer, "key"), cache.get(key));
+            assertEquals(kind.byQuorum(writer, "key"), cache.get(bytes(key)));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PLAIN", "ATOMIC"})
+    void shouldKeepNoValueAliveWhenItIsClosed(final Kind kind) {
+        final NearView<?> cache = kind.build(near(client).shareResults());
+        final List<WeakReference<?>> results = new ArrayList<>();
+        cache.getAll(keys(20)).values().forEach(result -> results.add(new WeakReference<>(result.orElseThrow())));
+        results.add(new WeakReference<>(cache.get(KEY)));
+
+        cache.close();
+
+        Poll.until("they are collected", () -> {
+            System.gc();
+            return results.stream().allMatch(result -> result.get() == null);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldReadEachKeyOnceWhenBatchesCompeteForLittleCapacity(final Kind kind) {
+        final QuorateClient small = connect(cluster.clientBuilder().maxInFlight(6));
+        final NearView<?> cache = kind.build(near(small));
+
+        IntStream.range(0, 8)
+                .mapToObj(i -> CompletableFuture.runAsync(
+                        () -> cache.getAll(keys(2_000)).values().forEach(KeyResult::orElseThrow),
+                        task -> new Thread(task).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+
+        assertEquals(2_000, small.metrics().value(Counter.GETS) + small.metrics().value(Counter.ATOMIC_GETS));
     }
 
     private QuorateClient connect(final QuorateClientBuilder builder) {

@@ -71,19 +71,23 @@ record CacheSettings(
 
     private static QuorateCacheConfiguration withLocalHits(
             final String path, final QuorateCacheProperties.OneCache own, final QuorateCacheConfiguration base) {
-        if (own.maxStaleness() != null && own.localSize() == null && base.local() == null) {
+        final boolean needsLocalHits = own.maxStaleness() != null || Boolean.TRUE.equals(own.refreshAhead());
+if (needsLocalHits && own.localSize() == null && base.local() == null) {
+final String setting = own.maxStaleness() == null ? "refresh-ahead=true" : "max-staleness=" + own.maxStaleness();
             throw new IllegalArgumentException(
-                    path + "max-staleness=" + own.maxStaleness() + " applies only to local hits: set " + path
+                    path + setting + " applies only to local hits: set " + path
                             + "local-size to a size such as 32MB, or to 0 for none");
         }
         final LocalLimits ofCode = Objects.requireNonNullElse(
-                base.local(), new LocalLimits(DataSize.ofBytes(0), CacheLimits.DEFAULT_STALENESS));
+                base.local(), new LocalLimits(DataSize.ofBytes(0), CacheLimits.DEFAULT_STALENESS, false));
         final DataSize size = Objects.requireNonNullElse(own.localSize(), ofCode.size());
         final Duration staleness = CacheLimits.staleness(
                 path + "max-staleness", Objects.requireNonNullElse(own.maxStaleness(), ofCode.maxStaleness()));
-        return size.toBytes() == 0
-                ? base.disableLocalHits()
-                : base.enableLocalHits(CacheLimits.localSize(path + "local-size", size), staleness);
+        if (size.toBytes() == 0) {
+return base.disableLocalHits();
+}
+final QuorateCacheConfiguration local = base.enableLocalHits(CacheLimits.localSize(path + "local-size", size), staleness);
+return Objects.requireNonNullElse(own.refreshAhead(), ofCode.refreshesAhead()) ? local.refreshAhead() : local;
     }
 
     private static boolean isOn(final @Nullable Boolean own, final Binder binder, final String name) {

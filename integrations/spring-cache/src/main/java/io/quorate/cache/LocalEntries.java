@@ -4,6 +4,7 @@ import io.quorate.AtomicValue;
 import io.quorate.KeyResult;
 import io.quorate.QuorateClient;
 import io.quorate.near.NearCache;
+import io.quorate.near.NearCacheBuilder;
 import io.quorate.near.NearView;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +19,11 @@ final class LocalEntries {
     LocalEntries(
             final QuorateClient client, final String prefix, final String generationName, final LocalLimits limits) {
         // No caller sees the shared bytes: each hit decodes a copy.
-        this.copies = NearCache.builder(client, prefix)
+        final NearCacheBuilder near = NearCache.builder(client, prefix)
                 .maxBytes(limits.size().toBytes())
                 .maxStaleness(limits.maxStaleness())
-                .shareResults()
-                .buildAtomic();
+                .shareResults();
+this.copies = (limits.refreshesAhead() ? near.refreshAhead() : near).buildAtomic();
         this.generationName = generationName;
     }
 
@@ -32,9 +33,7 @@ final class LocalEntries {
             return both.join();
         }
         // It joins the running gets. Unlike their futures, it heeds interrupts.
-        final Map<String, KeyResult<AtomicValue>> results = copies.getAll(List.of(generationName, name));
-        return Entries.Stored.of(
-                Stream.of(generationName, name).map(results::get).toList());
+        return new Entries.Stored(copies.get(generationName), copies.get(name));
     }
 
     CompletableFuture<Entries.Stored> getLater(final String name) {

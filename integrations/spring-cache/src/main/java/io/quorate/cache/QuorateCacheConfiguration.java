@@ -213,7 +213,23 @@ public final class QuorateCacheConfiguration {
      */
     public QuorateCacheConfiguration enableLocalHits(final DataSize size, final Duration maxStaleness) {
         return with(copy -> copy.local = new LocalLimits(
-                CacheLimits.localSize("size", size), CacheLimits.staleness("maxStaleness", maxStaleness)));
+                CacheLimits.localSize("size", size), CacheLimits.staleness("maxStaleness", maxStaleness), false));
+    }
+
+    /**
+     * Keeps serving a local entry that another instance has changed, while it is read in the background. The bound is the same, but a change may
+     * take all of {@code maxStaleness} to arrive. Call it after {@link #enableLocalHits}.
+     *
+     * @return a changed copy
+     * @throws IllegalStateException if local hits are off
+     * @since 0.8.0
+     */
+    public QuorateCacheConfiguration refreshAhead() {
+        final LocalLimits limits = local();
+        if (limits == null) {
+            throw new IllegalStateException("refreshAhead applies only to local hits: call enableLocalHits first");
+        }
+        return with(copy -> copy.local = new LocalLimits(limits.size(), limits.maxStaleness(), true));
     }
 
     /**

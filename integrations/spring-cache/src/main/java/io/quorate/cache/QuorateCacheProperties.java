@@ -79,18 +79,31 @@ public record QuorateCacheProperties(
      * @param timeToLive How long its entries live.
      * @param localSize The heap for local hits. By default 0, which turns them off. Since 0.7.0.
      * @param maxStaleness The time within which changes by other instances reach local hits. By default one second. Since 0.7.0.
+     * @param refreshAhead Whether local hits go on, within max-staleness, while a changed entry is read. Off by default. Since 0.8.0.
      */
     public record OneCache(
             @Nullable Duration timeToLive,
             @Nullable DataSize localSize,
-            @Nullable Duration maxStaleness) {
+            @Nullable Duration maxStaleness, @Nullable Boolean refreshAhead) {
         /**
          * Takes all settings.
          *
-         * @since 0.7.0
+         * @since 0.8.0
          */
         @ConstructorBinding
         public OneCache {}
+
+        /**
+         * Leaves {@code refreshAhead} unset.
+         *
+         * @param timeToLive how long its entries live
+         * @param localSize the heap for local hits
+         * @param maxStaleness the time within which changes reach local hits
+         * @since 0.7.0
+         */
+        public OneCache(final @Nullable Duration timeToLive, final @Nullable DataSize localSize, final @Nullable Duration maxStaleness) {
+            this(timeToLive, localSize, maxStaleness, null);
+        }
 
         /**
          * Sets only the TTL.

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.Engine;
+import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.window.Flight;
 import io.quorate.error.QuorateException;
@@ -36,6 +37,9 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     /** Of the call that has joined last. */
     long timeoutNs;
 
+    /** Null unless it runs the get of a local copy. */
+    @Nullable ReadObserver observer;
+
     private Timers.@Nullable Timer timer;
 
     private long phaseId = Engine.NO_OPERATION;
@@ -64,6 +68,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         private final Phase phase;
         private final long deadlineNs;
         private final boolean isRepeat;
+        private final @Nullable ReadObserver ofGet = observer;
         private @Nullable PhaseResult result;
 
         OpenPhase(final Phase phase, final long deadlineNs, final boolean isRepeat) {
@@ -76,6 +81,11 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         public void onEnd(final PhaseResult ended) {
             result = isRepeat ? ofRepeat(ended) : ended;
             drivers.mailbox.post(this);
+        }
+
+        @Override
+        public @Nullable ReadObserver observer() {
+            return ofGet;
         }
 
         @Override
@@ -115,6 +125,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
             drivers.window.onKeyIdle(flight, drivers.env);
             endTimer();
             lastFunction = null;
+            observer = null;
         }
     }
 

@@ -152,6 +152,7 @@ final class KeyDrivers {
         }
         driver.machine().add(call);
         driver.timeoutNs = call.timeoutNs();
+        driver.observer = driver.machine() instanceof Reader ? WaitingCaller.observerOf(call.handler.caller()) : null;
         call.driver = driver;
         due(driver);
     }

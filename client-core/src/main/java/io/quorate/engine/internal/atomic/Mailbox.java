@@ -220,6 +220,8 @@ final class Mailbox {
             worker.release();
             throw fault;
         }
+        // It would keep a finished call, and its values, in memory.
+        workerOrigin = null;
         worker.release();
         return true;
     }

@@ -2,6 +2,7 @@ package io.quorate.engine.internal.feed;
 
 import io.quorate.transport.internal.fields.FeedFields;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * A client's copies that have not been dropped, by their keys. So notices and the client's own writes find them, also amid their gets.
@@ -18,7 +19,24 @@ public final class Copies {
 
     /** Call it when a write has ended in any way, before its caller learns of that. */
     public void onOwnWrite(final byte[] key, final int offset, final int length, final boolean isAtomic) {
-        onNotice(FeedFields.keyId(key, offset, length, isAtomic), FeedFields.ANY_VERSION);
+        dropIf(FeedFields.keyId(key, offset, length, isAtomic), copy -> true);
+    }
+
+    /** Drops the copies of one key that a feed has. */
+    public void invalidate(final Feed feed, final byte[] key, final boolean isAtomic) {
+        dropIf(FeedFields.keyId(key, 0, key.length, isAtomic), copy -> copy.feed == feed);
+    }
+
+    public void invalidateAll(final Feed feed) {
+        firstById.keySet().forEach(keyId -> dropIf(keyId, copy -> copy.feed == feed));
+    }
+
+    private void dropIf(final long keyId, final Predicate<Copy> condition) {
+        for (Copy copy = firstById.get(keyId); copy != null; copy = copy.next) {
+            if (condition.test(copy)) {
+                copy.drop();
+            }
+        }
     }
 
     void onNotice(final long keyId, final long versionId) {

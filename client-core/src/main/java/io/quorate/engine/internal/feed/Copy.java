@@ -1,5 +1,9 @@
 package io.quorate.engine.internal.feed;
 
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.ReadObserver;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.fields.FeedFields;
 import io.quorate.version.Version;
 import java.util.ArrayList;
@@ -13,119 +17,175 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>its get began within that time; or
- *   <li>enough <i>witnesses</i> to meet every write quorum have answered a question that was sent within that time. A witness has answered this
- *       get with its version or an older one, in a {@link Span} that had begun before the get.
+ *   <li>enough {@link Witnesses} to meet every write quorum have answered a question that was sent within that time, before any notice.
  * </ol>
  *
  * <p>The first rule also says whether a further caller may share a get that is still running.
  *
  * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None for a check.
  */
-public final class Copy {
-    private static final Span[] NO_SPANS = {};
+public final class Copy implements ReadObserver {
+    private static final long NS_PER_MS = 1_000_000;
+
+    /** Far enough, and safe to add to a clock. */
+    private static final long ENDLESS_NS = Long.MAX_VALUE / 4;
 
     final long keyId;
+    final Feed feed;
 
     /** The next of the same id in {@link Copies}. */
     volatile @Nullable Copy next;
 
-    private final Feed feed;
-    private final long maxStalenessNs;
-    private final Moment began;
+    /** The gaps of its feed up to this number do not concern it. */
+    volatile int checkedGap;
 
-    /** Until its get has ended. */
-    private @Nullable Candidates candidates;
+    private final Moment began;
+    private final Witnesses witnesses;
 
     /** Of its result; before that, of the one version that notices have named. */
     private long versionId = FeedFields.ANY_VERSION;
 
     private boolean hasResult;
-    private int neededWitnesses = 1;
-    private long lifeNs = Long.MAX_VALUE;
+    private long lifeNs = ENDLESS_NS;
 
-    /** Publishes the two fields above. */
-    private volatile Span[] witnesses = NO_SPANS;
+    // It is fresh at least until then, so most hits need not ask its witnesses.
+    private volatile long untilNs;
+    private volatile long untilMs;
 
+    /** No gap makes it be read before this age. */
+    private volatile long gapPauseNs;
+
+    private volatile long refreshNs;
+    private volatile int askedGap;
+    private volatile boolean isFrozen;
     private volatile boolean isDropped;
 
-    /** The spans of a key's replicas before its get, and how many of them must be witnesses. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Candidates(long ringEpoch, @Nullable Span[] spans, int needed) {}
-
-    Copy(
-            final Feed feed,
-            final long keyId,
-            final long maxStalenessNs,
-            final Moment began,
-            final @Nullable Candidates candidates) {
+    Copy(final Feed feed, final long keyId, final Moment began, final Witnesses witnesses) {
         this.feed = feed;
         this.keyId = keyId;
-        this.maxStalenessNs = maxStalenessNs;
         this.began = began;
-        this.candidates = candidates;
+        this.witnesses = witnesses;
+        this.checkedGap = feed.lastGap;
+        this.gapPauseNs = feed.staleness.refreshPauseNs();
+        this.refreshNs = began.ns() + gapPauseNs;
+        countAgeFrom(began);
     }
 
     /** Read the clocks first. */
     public boolean isFresh(final long nowNs, final long nowMs) {
-        final Span[] spans = witnesses;
-        int fresh = 0;
-        for (final Span span : spans) {
-            fresh += span.askedAt.isWithin(maxStalenessNs, nowNs, nowMs) ? 1 : 0;
-        }
         // The drop is read last, since an answer drops copies before it extends its span.
-        return (fresh >= neededWitnesses || began.isWithin(maxStalenessNs, nowNs, nowMs))
-                && began.isWithin(lifeNs, nowNs, nowMs)
-                && !isDropped;
+        return (lastsUntil(nowNs, nowMs) || tryExtend(nowNs, nowMs)) && !isDropped;
+    }
+
+    private boolean lastsUntil(final long nowNs, final long nowMs) {
+        return nowNs - untilNs < 0 && nowMs < untilMs;
+    }
+
+    private synchronized boolean tryExtend(final long nowNs, final long nowMs) {
+        extend();
+        return lastsUntil(nowNs, nowMs);
+    }
+
+    private void extend() {
+        if (!isFrozen) {
+            countAgeFrom(witnesses.vouchedAt(began));
+        }
+    }
+
+    private void countAgeFrom(final Moment from) {
+        final long maxNs = feed.staleness.maxNs();
+        untilMs = Math.min(from.wallMs() + maxNs / NS_PER_MS, began.wallMs() + lifeNs / NS_PER_MS);
+        untilNs = began.ns() + Math.min(from.ns() - began.ns() + maxNs, lifeNs);
+    }
+
+    /** Whether its value may have expired by this instant. Whoever has shared its running get asks this, since the TTL was not known. */
+    public synchronized boolean mayHaveExpired(final long atNs, final long atMs) {
+        return atNs - began.ns() >= lifeNs || atMs - began.wallMs() >= lifeNs / NS_PER_MS;
+    }
+
+    /** Whether a hit should ask {@link Feeds#refreshOf}. After a yes, it says no for a while, or until the next gap. */
+    public boolean isDueForCheck(final long nowNs) {
+        final int gap = feed.lastGap;
+        if (!isFrozen && (checkedGap == gap || nowNs - began.ns() < gapPauseNs)) {
+            return false;
+        }
+        if (nowNs - refreshNs < 0 && (isFrozen || askedGap == gap)) {
+            return false;
+        }
+        askedGap = gap;
+        refreshNs = nowNs + feed.staleness.refreshPauseNs();
+        return true;
+    }
+
+    /** It is read in the background, in place of another. While gaps follow each other, as in an import, it backs off. */
+    public void follow(final Copy former) {
+        if (!former.isFrozen && began.ns() - former.began.ns() < 2 * former.gapPauseNs) {
+            gapPauseNs = Math.min(feed.staleness.maxNs(), 2 * former.gapPauseNs);
+        }
+    }
+
+    synchronized boolean hasWitness(final FeedSource source) {
+        return witnesses.include(source);
+    }
+
+    boolean isFrozen() {
+        return isFrozen;
+    }
+
+    synchronized boolean hasWitnessesAmong(final List<FeedSource> sources) {
+        return witnesses.sufficeAmong(sources);
+    }
+
+    @Override
+    public synchronized void onReply(final Node node, final byte kind, final ReplicaReply reply) {
+        if (kind == ReplicaRequest.READ_PAIR) {
+            witnesses.onAnswer(
+                    node, reply, versionOf(reply.previous(), reply.previousTimestamp(), reply.previousWriterId()));
+        } else if (kind == ReplicaRequest.READ || kind == ReplicaRequest.READ_VERSION) {
+            witnesses.onAnswer(node, reply, versionOf(reply.result(), reply.timestamp(), reply.writerId()));
+        }
+    }
+
+    private static Version versionOf(final int result, final long timestamp, final long writerId) {
+        return result <= ReplicaReply.ABSENT ? Version.NONE : new Version(timestamp, writerId);
     }
 
     /**
      * Takes the result of its get, before anybody else sees that.
      *
      * @param version that of the record
-     * @param replicas bit mask of those that have answered with this version or an older one
      * @param expiresNs when the value may expire at the earliest; empty if never
      */
-    public void onResult(final Version version, final int replicas, final OptionalLong expiresNs) {
-        if (!takeResult(FeedFields.versionId(version.timestamp(), version.writerId()), replicas, expiresNs)) {
-            drop();
-        }
-    }
-
-    private synchronized boolean takeResult(final long foundId, final int replicas, final OptionalLong expiresNs) {
+    public synchronized void onResult(final Version version, final OptionalLong expiresNs) {
+        final long foundId = FeedFields.versionId(version.timestamp(), version.writerId());
         if (versionId != FeedFields.ANY_VERSION && versionId != foundId) {
-            return false;
+            outdate();
         }
-        final List<Span> found = new ArrayList<>();
-        // In another ring, the mask would be of other nodes.
-        if (candidates != null && feed.isAt(candidates.ringEpoch())) {
-            neededWitnesses = candidates.needed();
-            for (int replica = 0; replica < candidates.spans().length; replica++) {
-                final Span span = candidates.spans()[replica];
-                if (span != null && (replicas & 1 << replica) != 0) {
-                    found.add(span);
-                }
-            }
-        }
-        candidates = null;
         versionId = foundId;
         hasResult = true;
-        lifeNs = expiresNs.isPresent() ? expiresNs.getAsLong() - began.ns() : Long.MAX_VALUE;
-        witnesses = found.toArray(NO_SPANS);
-        return true;
+        lifeNs = expiresNs.isPresent() ? expiresNs.getAsLong() - began.ns() : ENDLESS_NS;
+        countAgeFrom(began);
+        witnesses.onResult(version);
     }
 
     /** Each replica tells of a write. A copy of that very version outlasts the later notices. */
-    void onNotice(final long noticedId) {
-        if (!outlasts(noticedId)) {
-            drop();
-        }
-    }
-
-    private synchronized boolean outlasts(final long noticedId) {
+    synchronized void onNotice(final long noticedId) {
         if (!hasResult && versionId == FeedFields.ANY_VERSION) {
             versionId = noticedId;
         }
-        return noticedId != FeedFields.ANY_VERSION && noticedId == versionId;
+        if (noticedId == FeedFields.ANY_VERSION || noticedId != versionId) {
+            outdate();
+        }
+    }
+
+    /** Runs before the answer with the notice extends its span. */
+    private void outdate() {
+        if (feed.staleness.refreshesAhead()) {
+            extend();
+            isFrozen = true;
+        } else {
+            drop();
+        }
     }
 
     /** Ends it for good. Its holder must call this when it lets go of it. */

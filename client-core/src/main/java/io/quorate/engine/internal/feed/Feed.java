@@ -34,9 +34,15 @@ public final class Feed {
     /** A witness is two holds old when its next answer is due. That leaves half of the staleness to the network. */
     private static final int HOLDS_PER_STALENESS = 4;
 
+    /** By then a node that is up has answered, and all connections to it are open. */
+    private static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(2);
+
     private static final long[] NO_IDS = {};
 
-    final long maxStalenessNs;
+    final Staleness staleness;
+
+    /** Gaps are numbered from 1. The outage of a node counts too, since gets have missed it meanwhile. */
+    volatile int lastGap;
 
     private final Env env;
     private final CurrentTopology topology;
@@ -63,13 +69,13 @@ public final class Feed {
             final Copies copies,
             final byte[] prefix,
             final @Nullable FollowedKeys keys,
-            final long maxStalenessNs) {
+            final Staleness staleness) {
         this.env = env;
         this.topology = topology;
         this.copies = copies;
         this.prefix = prefix;
         this.keys = keys;
-        this.maxStalenessNs = maxStalenessNs;
+        this.staleness = staleness;
         this.usedNs = env.nowNs();
         this.salt = env.random();
     }
@@ -83,19 +89,16 @@ public final class Feed {
     Copy newCopy(final byte[] key, final boolean isAtomic, final int ownWriteQuorum) {
         final long keyId = FeedFields.keyId(key, 0, key.length, isAtomic);
         final Moment now = Moment.now(env);
-        final Copy copy = new Copy(
-                this,
-                keyId,
-                maxStalenessNs,
-                now,
-                placed == null ? null : candidatesOf(placed.ring(), key, keyId, isAtomic, ownWriteQuorum));
+        final Witnesses witnesses =
+                placed == null ? Witnesses.none() : candidatesOf(placed.ring(), key, keyId, isAtomic, ownWriteQuorum);
+        final Copy copy = new Copy(this, keyId, now, witnesses);
         copies.add(copy);
         copyCount.incrementAndGet();
         usedNs = now.ns();
         return copy;
     }
 
-    private Copy.@Nullable Candidates candidatesOf(
+    private Witnesses candidatesOf(
             final RingSnapshot ring,
             final byte[] key,
             final long keyId,
@@ -103,7 +106,7 @@ public final class Feed {
             final int ownWriteQuorum) {
         final int ringSlot = ring.slotOf(ring.hash(key, 0, key.length));
         if (ring.formerReplicas(ringSlot) != 0 || FollowedKeys.commonPrefix(prefix, key).length < prefix.length) {
-            return null;
+            return Witnesses.none();
         }
         final @Nullable Span[] spans = new Span[ring.replicaCount()];
         int lowestQuorum = Math.min(ownWriteQuorum, spans.length);
@@ -118,12 +121,33 @@ public final class Feed {
         // At least a majority, to meet the members that fence a lost store. Otherwise that store could go on as a
         // witness.
         final int majority = spans.length / 2 + 1;
-        return new Copy.Candidates(
-                ring.epoch(), spans, isAtomic ? majority : Math.max(majority, spans.length - lowestQuorum + 1));
+        return new Witnesses(spans, isAtomic ? majority : Math.max(majority, spans.length - lowestQuorum + 1));
     }
 
-    boolean isAt(final long ringEpoch) {
-        return Objects.requireNonNull(topology.get()).ring().epoch() == ringEpoch;
+    Refresh refreshOf(final Copy copy, final byte[] key) {
+        if (copy.isFrozen()) {
+            return Refresh.URGENT;
+        }
+        final List<FeedSource> replicas = placed == null ? List.of() : sourcesOf(placed.ring(), key);
+        final List<FeedSource> renewed =
+                replicas.stream().filter(source -> source.lastGap > copy.checkedGap && !copy.hasWitness(source)).toList();
+        if (renewed.isEmpty()) {
+            copy.checkedGap = lastGap;
+            return Refresh.NOT_NEEDED;
+        }
+        if (!copy.hasWitnessesAmong(replicas)) {
+            return Refresh.URGENT;
+        }
+        final boolean wouldAnswer = renewed.stream()
+                .anyMatch(source -> env.nowNs() - source.sinceNs >= SETTLING_NS && !source.node.isUnhealthy());
+        return wouldAnswer ? Refresh.ROUTINE : Refresh.NOT_NEEDED;
+    }
+
+    private List<FeedSource> sourcesOf(final RingSnapshot ring, final byte[] key) {
+        final int ringSlot = ring.slotOf(ring.hash(key, 0, key.length));
+        return IntStream.range(0, ring.replicaCount())
+                .mapToObj(replica -> sources.get(ring.replica(ringSlot, replica)))
+                .toList();
     }
 
     void release(final Copy copy) {
@@ -213,7 +237,7 @@ public final class Feed {
 
     private FeedQuestion ask(final FeedSource source, final long requestId, final Topology placedBy) {
         final int holdMs = (int) Math.min(
-                TimeUnit.NANOSECONDS.toMillis(maxStalenessNs) / HOLDS_PER_STALENESS, FeedFields.LONGEST_HOLD_MS / 2);
+                TimeUnit.NANOSECONDS.toMillis(staleness.maxNs()) / HOLDS_PER_STALENESS, FeedFields.LONGEST_HOLD_MS / 2);
         final FeedFields.Terms terms = keys == null
                 ? new FeedFields.Terms(holdMs, FeedFields.WHOLE_PREFIX, NO_IDS)
                 : new FeedFields.Terms(
@@ -250,14 +274,15 @@ public final class Feed {
             }
         }
         final Span span = source.span;
-        if (span == null
-                || FeedFields.isGap(reply)
-                || span.ringEpoch != question.ringEpoch()
-                || span.roster != question.roster()) {
-            source.span = new Span(question.ringEpoch(), question.roster(), question.askedAt());
-            source.revision = 0;
-        } else {
+        if (span != null && span.continuesWith(question, reply)) {
             span.askedAt = question.askedAt();
+            if (source.hasFailed) {
+                noteReturn(source);
+            }
+        } else {
+            noteReturn(source);
+source.span = new Span(question, reply);
+source.revision = 0;
         }
         if (keys != null && FeedFields.revisionOf(reply) > source.revision) {
             keys.followersBetween(source.revision, FeedFields.revisionOf(reply))
@@ -267,9 +292,21 @@ public final class Feed {
         source.position = reply.timestamp();
     }
 
+    /** Copies for which this node is no witness can have it as one from now on. */
+    private void noteReturn(final FeedSource source) {
+        // The start of a feed is none, or a new cache would read its first keys twice.
+        if (source.span != null || env.nowNs() - source.sinceNs >= SETTLING_NS) {
+            source.lastGap = lastGap + 1;
+            lastGap = source.lastGap;
+            source.sinceNs = env.nowNs();
+        }
+        source.hasFailed = false;
+    }
+
     /** Its position stays, so a failure is no gap. Returns whether this is the first refusal. */
     boolean onFailure(final FeedSource source, final boolean isRefusal) {
         source.nextAskNs = env.nowNs() + (isRefusal ? AFTER_REFUSAL_NS : AFTER_FAILURE_NS);
+        source.hasFailed = true;
         isRefused |= isRefusal;
         wasPrefixRefused |= isRefusal;
         final boolean isFirst = isRefusal && !hasWarned;

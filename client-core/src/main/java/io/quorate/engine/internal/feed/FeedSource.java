@@ -22,9 +22,18 @@ final class FeedSource {
 
     long nextAskNs;
 
+    /** The feed's number for its last gap or outage, or 0. */
+    int lastGap;
+
+    /** When that ended; before the first one, when this was made. */
+    long sinceNs;
+
+    boolean hasFailed;
+
     FeedSource(final Node node, final long nowNs) {
         this.node = node;
         this.nextAskNs = nowNs;
+        this.sinceNs = nowNs;
     }
 
     boolean hasFeed() {

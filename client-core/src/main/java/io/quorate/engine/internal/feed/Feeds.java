@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Feeds implements FeedReceiver {
 
     /** How stale a watch's value may be before it reads again. */
-    private static final long WATCH_STALENESS_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final Staleness OF_WATCHES = new Staleness(TimeUnit.SECONDS.toNanos(1), false);
 
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -61,8 +61,8 @@ public final class Feeds implements FeedReceiver {
         return copies;
     }
 
-    public synchronized Feed subscribe(final byte[] prefix, final long maxStalenessNs) {
-        final Feed feed = new Feed(env, topology, copies, prefix, null, maxStalenessNs);
+    public synchronized Feed subscribe(final byte[] prefix, final Staleness staleness) {
+        final Feed feed = new Feed(env, topology, copies, prefix, null, staleness);
         feeds.add(feed);
         wake();
         return feed;
@@ -76,7 +76,7 @@ public final class Feeds implements FeedReceiver {
     /** The one of all followed keys. */
     public synchronized Feed keyFeed() {
         if (keyFeed == null) {
-            keyFeed = new Feed(env, topology, copies, new byte[0], keys, WATCH_STALENESS_NS);
+            keyFeed = new Feed(env, topology, copies, new byte[0], keys, OF_WATCHES);
             feeds.add(keyFeed);
         }
         return keyFeed;
@@ -104,6 +104,10 @@ public final class Feeds implements FeedReceiver {
             wake();
         }
         return feed.newCopy(key, isAtomic, replication.get().writeQuorum());
+    }
+
+    public synchronized Refresh refreshOf(final Copy copy, final byte[] key) {
+        return copy.feed.refreshOf(copy, key);
     }
 
     private void wake() {

@@ -4,13 +4,8 @@ import io.quorate.time.Env;
 
 /** An instant by both clocks. A suspended machine stops the monotonic one, and the wall clock can be set back, so an age is the larger of the two. */
 record Moment(long ns, long wallMs) {
-    private static final long NS_PER_MS = 1_000_000;
 
     static Moment now(final Env env) {
         return new Moment(env.nowNs(), env.wallMs());
-    }
-
-    boolean isWithin(final long ageNs, final long nowNs, final long nowMs) {
-        return nowNs - ns < ageNs && nowMs - wallMs < ageNs / NS_PER_MS;
     }
 }

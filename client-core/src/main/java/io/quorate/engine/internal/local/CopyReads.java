@@ -1,12 +1,14 @@
 package io.quorate.engine.internal.local;
 
 import io.quorate.engine.OperationView;
+import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.feed.Copy;
-import io.quorate.engine.internal.operation.DecisionView;
+import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.operation.OperationStart;
 import io.quorate.engine.internal.slot.WaitingCaller;
+import io.quorate.engine.internal.window.Progress;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
@@ -17,6 +19,7 @@ import io.quorate.version.Version;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CopyReads {
 
-    /** Any later expiry could overflow in nanoseconds. */
-    private static final long LONGEST_LIFE_MS = TimeUnit.DAYS.toMillis(365);
+    /** A slot keeps its last handler, so that must refer to no value. */
+    private static final DecisionHandler HANDLER = (view, read) -> ((Read) read).end(() -> Reading.of(view));
 
     /** Takes the end of a get, once, on a thread that the client needs. */
     public interface Handler {
@@ -66,26 +69,30 @@ public final class CopyReads {
                         0,
                         key.length,
                         timeoutNs,
-                        (view, unused) -> read.end(() -> read.stateOf(view)),
-                        Objects.requireNonNullElse(handler.caller(), read));
+                        HANDLER, read);
             }
         } catch (final RuntimeException | Error fault) {
             read.fail(fault);
         }
     }
 
-    private final class Read implements AtomicCall.Handler {
+    private final class Read extends WaitingCaller implements AtomicCall.Handler {
         private final Copy copy;
-        private final Handler handler;
+        private final @Nullable WaitingCaller waiting;
+
+        /** Null after its end, since an operation that awaits late replies must keep no value. */
+        private @Nullable Handler handler;
 
         Read(final Copy copy, final Handler handler) {
             this.copy = copy;
             this.handler = handler;
+            this.waiting = handler.caller();
+            admissionState(waiting == null ? AdmissionState.GAVE_UP : waiting.admissionState());
         }
 
         @Override
         public void onVerdict(final Verdict verdict) {
-            end(() -> stateOf(verdict));
+            end(() -> Reading.of(verdict, env));
         }
 
         @Override
@@ -94,60 +101,50 @@ public final class CopyReads {
         }
 
         @Override
-        public @Nullable WaitingCaller caller() {
-            return handler.caller();
+        public WaitingCaller caller() {
+            return this;
         }
 
-        void end(final Supplier<KeyState> result) {
+        @Override
+        public boolean hasBlockedCaller() {
+            return isBlocked(waiting);
+        }
+
+        @Override
+        public @Nullable Progress progress() {
+            return progressOf(waiting);
+        }
+
+        @Override
+        public ReadObserver observer() {
+            return copy;
+        }
+
+        void end(final Supplier<Reading> result) {
             final KeyState state;
             try {
-                state = result.get();
+                state = result.get().applyTo(copy);
             } catch (final RuntimeException | Error error) {
                 fail(error);
                 return;
             }
-            handler.onState(state);
+            tell(to -> to.onState(state));
         }
 
         void fail(final Throwable error) {
             try {
                 copy.drop();
             } finally {
-                handler.onError(error);
+                tell(to -> to.onError(error));
             }
         }
 
-        KeyState stateOf(final OperationView view) {
-            final QuorateException error = view.error();
-            if (error != null) {
-                throw error;
+        private void tell(final Consumer<Handler> end) {
+            final Handler to = handler;
+            handler = null;
+            if (to != null) {
+                end.accept(to);
             }
-            final byte[] value = new byte[view.valueLength()];
-            view.bytes().get(view.valueOffset(), value);
-            final Version version = new Version(view.timestamp(), view.writerId());
-            copy.onResult(version, ((DecisionView) view).replicasNotAhead(), OptionalLong.empty());
-            return new KeyState(
-                    view.exists() ? value : null,
-                    view.exists() || !version.equals(Version.NONE) ? version : null,
-                    view.confirmed(),
-                    AtomicStates.NEVER);
-        }
-
-        KeyState stateOf(final Verdict verdict) {
-            final Entry entry = verdict.after();
-            final KeyState state = entry == null
-                    ? new KeyState(null, null, true, AtomicStates.NEVER)
-                    : new KeyState(entry.value(), entry.version(), true, entry.expiresAtMs());
-            final long nowNs = env.nowNs();
-            final long leftMs = state.expiresAtMs() - verdict.found().clocks().latestMs(nowNs, env.wallMs());
-            copy.onResult(
-                    verdict.found().version(),
-                    verdict.found().replicas(),
-                    state.expiresAtMs() == AtomicStates.NEVER
-                            ? OptionalLong.empty()
-                            : OptionalLong.of(
-                                    nowNs + TimeUnit.MILLISECONDS.toNanos(Math.min(leftMs, LONGEST_LIFE_MS))));
-            return state;
         }
     }
 }

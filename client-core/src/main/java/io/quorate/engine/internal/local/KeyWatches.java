@@ -13,16 +13,20 @@ import io.quorate.thread.internal.SpareThreads;
 import io.quorate.time.Env;
 import io.quorate.transport.internal.fields.FeedFields;
 import io.quorate.validation.KeyText;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's watches. Each runs one get at a time, and the next once its {@link Copy} is no longer fresh, or after a gap.
+ * A client's watches. Those of one key share one get at a time, and the next once its {@link Copy} is no longer fresh, or after a gap.
  *
  * <p><b>Threads.</b> Thread-safe. Gets begin on the timer thread, outside the lock.
  */
@@ -44,12 +48,13 @@ public final class KeyWatches {
     private final WatchCaller caller = new WatchCaller();
 
     /** In the order of their last gets, so that all get their turn. */
-    private final Set<KeyWatch> watches = new LinkedHashSet<>();
+    private final Map<Subject, KeyWatch> watches = new LinkedHashMap<>();
 
     /** A thread for each listener that blocks, and none while all are idle. */
     private final SpareThreads listeners = new SpareThreads(MAX_WATCHES);
 
     private volatile boolean hasWatches;
+    private int handlerCount;
     private int runningCount;
     private long dueNs;
     private long grownNs;
@@ -72,29 +77,38 @@ public final class KeyWatches {
         if (isClosed) {
             throw new ClientClosedException("the client is closed", ErrorDetails.PERMANENT);
         }
-        if (watches.size() >= MAX_WATCHES) {
+        if (handlerCount >= MAX_WATCHES) {
             throw new OverloadedException(
                     "key \"" + KeyText.of(key) + "\" is not watched, since the client has its limit of " + MAX_WATCHES
                             + " watches: close some, or read the keys through a near cache",
                     ErrorDetails.PERMANENT);
         }
-        final KeyWatch watch = new KeyWatch(key, isAtomic, timeoutNs, handler);
-        watch.follow();
-        watches.add(watch);
+        final KeyWatch watch =
+                watches.computeIfAbsent(new Subject(ByteBuffer.wrap(key), isAtomic, timeoutNs), first -> new KeyWatch(first, key));
+        watch.join(handler);
+        handlerCount++;
         hasWatches = true;
         wake();
-        return () -> remove(watch);
+        return () -> remove(watch, handler);
     }
 
-    private synchronized void remove(final KeyWatch watch) {
-        watches.remove(watch);
-        hasWatches = !watches.isEmpty();
-        watch.unfollow();
+    private synchronized void remove(final KeyWatch watch, final CopyReads.Handler handler) {
+        if (!watch.handlers.remove(handler)) {
+            return;
+        }
+        handlerCount--;
+        if (watch.handlers.isEmpty()) {
+            watches.remove(watch.subject);
+            hasWatches = !watches.isEmpty();
+            watch.unfollow();
+        }
     }
 
     public synchronized void close() {
         isClosed = true;
-        List.copyOf(watches).forEach(this::remove);
+        for (final KeyWatch watch : List.copyOf(watches.values())) {
+            List.copyOf(watch.handlers).forEach(handler -> remove(watch, handler));
+        }
         listeners.endWatch();
     }
 
@@ -115,7 +129,7 @@ public final class KeyWatches {
         final List<KeyWatch> due = new ArrayList<>();
         if (nowNs - dueNs >= 0) {
             long waitNs = listeners.hasWaitingTasks() ? PACE_NS : CHECK_NS;
-            for (final KeyWatch watch : watches) {
+            for (final KeyWatch watch : watches.values()) {
                 if (runningCount + due.size() < MAX_RUNNING && watch.needsGet(nowNs, nowMs)) {
                     if (watch.notBeforeNs - nowNs > 0) {
                         waitNs = Math.min(waitNs, watch.notBeforeNs - nowNs);
@@ -154,30 +168,41 @@ public final class KeyWatches {
         }
     }
 
+    /** Watches share their gets if these are equal. */
+    private record Subject(ByteBuffer key, boolean isAtomic, long timeoutNs) {}
+
     private final class KeyWatch implements KeyFollower, CopyReads.Handler {
+        private final Subject subject;
         private final byte[] key;
-        private final boolean isAtomic;
-        private final long timeoutNs;
-        private final CopyReads.Handler handler;
+        private final Set<CopyReads.Handler> handlers = new LinkedHashSet<>();
+
+        /** Those that were here when the running get began. For a later one, its result might be outdated. */
+        private List<CopyReads.Handler> served = List.of();
+
         private @Nullable Copy copy;
         private boolean isFollowing;
         private boolean isRunning;
-        private long notBeforeNs = env.nowNs();
+        private long notBeforeNs;
 
-        KeyWatch(final byte[] key, final boolean isAtomic, final long timeoutNs, final CopyReads.Handler handler) {
+        KeyWatch(final Subject subject, final byte[] key) {
+            this.subject = subject;
             this.key = key;
-            this.isAtomic = isAtomic;
-            this.timeoutNs = timeoutNs;
-            this.handler = handler;
+        }
+
+        void join(final CopyReads.Handler handler) {
+            handlers.add(handler);
+            follow();
+            dropCopy();
+            notBeforeNs = env.nowNs();
         }
 
         void follow() {
-            isFollowing = isFollowing || feeds.tryFollow(key, isAtomic, this);
+            isFollowing = isFollowing || feeds.tryFollow(key, subject.isAtomic(), this);
         }
 
         void unfollow() {
             isFollowing = false;
-            feeds.unfollow(key, isAtomic, this);
+            feeds.unfollow(key, subject.isAtomic(), this);
             dropCopy();
         }
 
@@ -193,14 +218,15 @@ public final class KeyWatches {
 
         Runnable prepareGet() {
             dropCopy();
-            final Copy next = feeds.newCopy(feeds.keyFeed(), key, isAtomic);
+            final Copy next = feeds.newCopy(feeds.keyFeed(), key, subject.isAtomic());
             copy = next;
-            watches.remove(this);
-            watches.add(this);
+            watches.remove(subject);
+            watches.put(subject, this);
+served = List.copyOf(handlers);
             isRunning = true;
             runningCount++;
             notBeforeNs = env.nowNs() + PACE_NS;
-            return () -> reads.read(next, key, isAtomic, timeoutNs, this);
+            return () -> reads.read(next, key, subject.isAtomic(), subject.timeoutNs(), this);
         }
 
         @Override
@@ -223,19 +249,17 @@ public final class KeyWatches {
 
         @Override
         public void onState(final KeyState state) {
-            end(() -> handler.onState(state), null);
+            end(handler -> handler.onState(state), null);
         }
 
         @Override
         public void onError(final Throwable error) {
-            end(() -> handler.onError(error), error);
+            end(handler -> handler.onError(error), error);
         }
 
-        private void end(final Runnable tell, final @Nullable Throwable error) {
+        private void end(final Consumer<CopyReads.Handler> tell, final @Nullable Throwable error) {
             try {
-                if (isWatched()) {
-                    tell.run();
-                }
+                takeServed(error).forEach(tell);
             } finally {
                 synchronized (KeyWatches.this) {
                     isRunning = false;
@@ -244,7 +268,7 @@ public final class KeyWatches {
                     if (error instanceof QuorateException failure && !failure.retryable()) {
                         // A key that it may not read would get the subscription of all keys refused.
                         unfollow();
-                    } else if (error == null && isWatched()) {
+                    } else if (error == null && !handlers.isEmpty()) {
                         follow();
                     }
                     wake();
@@ -252,9 +276,11 @@ public final class KeyWatches {
             }
         }
 
-        private boolean isWatched() {
+        private List<CopyReads.Handler> takeServed(final @Nullable Throwable error) {
             synchronized (KeyWatches.this) {
-                return watches.contains(this);
+                final List<CopyReads.Handler> present = error != null ? List.copyOf(handlers) : served.stream().filter(handlers::contains).toList();
+                served = List.of();
+                return present;
             }
         }
     }

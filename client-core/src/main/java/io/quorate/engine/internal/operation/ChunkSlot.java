@@ -3,6 +3,7 @@ package io.quorate.engine.internal.operation;
 import io.quorate.engine.internal.Chunk;
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.ReplyTrace;
 import io.quorate.engine.internal.read.ReadPlanner;
@@ -24,7 +25,9 @@ import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -84,6 +87,9 @@ public final class ChunkSlot extends SendingSlot {
 
     /** For each key, if {@link #isTraced}. */
     private ReplyTrace[] traces = {};
+
+    /** For each key, if they make local copies. Otherwise empty. */
+    private final List<ReadObserver> observers = new ArrayList<>();
 
     private boolean isQueued;
     private boolean isDecided;
@@ -148,6 +154,9 @@ public final class ChunkSlot extends SendingSlot {
         progress = WaitingCaller.progressOf(chunk);
         if (isTraced) {
             beginTraces(chunk);
+        }
+        for (int key = 0; key < weight && chunk.observerOf(key) != null; key++) {
+            observers.add(chunk.observerOf(key));
         }
         answer.open(chunk);
         return shards.start(this, keys.hash(0), keys.calledNs());
@@ -393,6 +402,9 @@ public final class ChunkSlot extends SendingSlot {
                 reads.replied(node, !keys.asksVersion(key, replica), replyNs);
             }
         }
+        if (!observers.isEmpty()) {
+            observers.get(key).onReply(node, keys.requestKind(key, replica), reply);
+        }
         accounting.observe(node, reply.timestamp());
         if (isLate) {
             noteLateReply(node, replyNs);
@@ -545,6 +557,7 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     private void adopt(final int key, final OperationSlot slot) {
+        slot.observeBy(observers.isEmpty() ? null : observers.get(key));
         successors[key] = shard.adopt(slot);
         if (isTraced) {
             slot.continueTrace(traces[key]);
@@ -733,6 +746,7 @@ public final class ChunkSlot extends SendingSlot {
     /** Clears everything, but keeps buffers of normal size. */
     void clear() {
         answer.take();
+        observers.clear();
         keys.release(keptBytes);
         agreement.release(keptBytes);
     }

@@ -132,6 +132,9 @@ public final class ChunkStart {
                         && admission.tooFewMembers(keys.operation(), keys.ring(), key, 0, key.length) != null)) {
             return false;
         }
+        if (!chunk.tryClaim(position)) {
+return false;
+}
         keys.add(key, value);
         if (keys.operation() == OperationCodes.PUT) {
             reads.wrote(keys.hash(position), value.length);

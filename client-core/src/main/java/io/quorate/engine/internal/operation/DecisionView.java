@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Valid only during the decision, on the shard of the slot. <b>Allocation.</b> Only {@link #error()} of a failed
  * operation.
  */
-public final class DecisionView implements OperationView {
+final class DecisionView implements OperationView {
 
     private final OperationFacts facts;
     private final OutgoingRequest request;
@@ -105,10 +105,5 @@ public final class DecisionView implements OperationView {
     PhaseResult phaseResult() {
         final QuorateException failure = error();
         return failure == null ? PhaseMachine.resultOf(state) : new PhaseResult.Failed(failure, state.mayHaveApplied());
-    }
-
-    /** For a get: bit mask of the replicas that have answered with its version or an older one. */
-    public int replicasNotAhead() {
-        return state.replicasNotAhead();
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.ReplyTrace;
@@ -125,6 +126,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private @Nullable DecisionHandler handler;
 
     private @Nullable Object attachment;
+    private @Nullable ReadObserver observer;
 
     public OperationSlot(
             final int index,
@@ -233,6 +235,12 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             handler = newHandler;
         }
         attachment = newAttachment;
+    }
+
+    void observeBy(final @Nullable ReadObserver newObserver) {
+        if (observer != newObserver) {
+            observer = newObserver;
+        }
     }
 
     void describe(final byte newOperation, final long newAccountedBytes) {
@@ -751,6 +759,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         if (trace != null) {
             trace.replied(node.name(), sends.kind(send), replyNs, elapsedNs());
         }
+        if (observer != null) {
+            observer.onReply(node, sends.kind(send), reply);
+        }
         accounting.observe(node, reply.timestamp());
         machine.onReply(state, replica, attempt, reply, this);
     }
@@ -1095,6 +1106,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             keptForRepairBytes = 0;
         }
         attachment = null;
+        observer = null;
         if (needsFullReset) {
             needsFullReset = false;
             view.clear();

@@ -152,6 +152,7 @@ public final class OperationStart {
             slot.request().key(key, keyOffset, keyLength);
             slot.replicas(current, ringSlot, areHealthy, rosters(loop, current));
             slot.planRead(current, ringSlot, areHealthy, keyHash, nowNs, loop);
+            slot.observeBy(WaitingCaller.observerOf(attachment));
             slot.describe(operation, keyLength);
             if (loop == null) {
                 accounting.begun(operation, 1);

@@ -6,6 +6,7 @@ import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.NodeClock;
+import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.Shards;
@@ -28,6 +29,7 @@ import io.quorate.transport.internal.fields.SpaceShare;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the phases of atomic keys. Each runs in a slot, like a plain operation, and so has its retries, its checks of
@@ -40,6 +42,10 @@ public final class PhaseStart {
     /** Hears of the end of a phase, once, on any thread. Must not block. */
     public interface Listener {
         void onEnd(PhaseResult result);
+
+        default @Nullable ReadObserver observer() {
+            return null;
+        }
     }
 
     /** The cost of an atomic round, in plain operations: each of its two phases touches two records. */
@@ -117,6 +123,7 @@ public final class PhaseStart {
             setup.identify(slot.request(), ring.epoch());
             slot.replicas(current, ringSlot);
             slot.answerTo(HANDLER, listener);
+            slot.observeBy(listener.observer());
             slot.describe(operation, 0);
             return slot.start(PhaseMachine.INSTANCE, keyHash, nowNs);
         } catch (final Throwable fault) {

@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.slot;
 
+import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.window.Progress;
 import org.jspecify.annotations.Nullable;
 
@@ -76,5 +77,14 @@ public class WaitingCaller {
 
     public static @Nullable Progress progressOf(final @Nullable Object attachment) {
         return attachment instanceof WaitingCaller caller ? caller.progress() : null;
+    }
+
+    /** Null unless its get makes a local copy. */
+    public @Nullable ReadObserver observer() {
+        return null;
+    }
+
+    public static @Nullable ReadObserver observerOf(final @Nullable Object attachment) {
+        return attachment instanceof WaitingCaller caller ? caller.observer() : null;
     }
 }

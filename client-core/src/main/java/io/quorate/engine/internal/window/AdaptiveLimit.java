@@ -124,6 +124,10 @@ public final class AdaptiveLimit {
         return nowNs - promptAnswerNs < settings.timeoutNs() / 4 && answerDelayNs < settings.timeoutNs() / 4;
     }
 
+    boolean holdsCallsBack() {
+        return isControlled() || load.hasWaiters();
+    }
+
     public boolean isControlled() {
         return neededNs != 0;
     }

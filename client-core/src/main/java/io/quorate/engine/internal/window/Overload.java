@@ -77,6 +77,11 @@ public final class Overload {
         return false;
     }
 
+    /** Whether calls wait for a window, or one has shrunk. Work in the background then yields. */
+    public boolean holdsCallsBack() {
+        return limits.stream().anyMatch(AdaptiveLimit::holdsCallsBack);
+    }
+
     /** Whether an answer has just come without a wait. */
     public boolean isServedPromptly() {
         return limits.stream().anyMatch(limit -> limit.isServedPromptly(env.nowNs()));

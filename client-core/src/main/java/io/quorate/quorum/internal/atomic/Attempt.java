@@ -27,7 +27,7 @@ record Attempt(Version version, Envelope state, List<Proposal> proposals, Verdic
         final Lineage lineage = base.state().lineage();
         final long latestMs = base.clocks().latestMs(out.nowNs(), out.wallMs());
         final Found found = new Found(
-                base.state(), base.version(), base.clocks().earliestMs(out.nowNs(), out.wallMs()), base.clocks(), 0);
+                base.state(), base.version(), base.clocks().earliestMs(out.nowNs(), out.wallMs()), base.clocks());
         Entry entry = found.hasExpired() ? null : base.state().entry();
         final Verdict[] verdicts = new Verdict[proposals.size()];
         Version step = base.step();

@@ -12,12 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param version that of its record; {@link Version#NONE} if there is none
  * @param nowMs by the cluster's clocks it was at least this late
  * @param clocks from which that was taken
- * @param replicas bit mask of those that have answered a read with this state or an older one; 0 in a round
  */
-public record Found(Envelope state, Version version, long nowMs, Clocks clocks, int replicas) {
+public record Found(Envelope state, Version version, long nowMs, Clocks clocks) {
 
     /** For an operation that has not looked. */
-    static final Found NOTHING = new Found(Envelope.UNKNOWN, Version.NONE, 0, new Clocks(new long[0], 0, 0), 0);
+    static final Found NOTHING = new Found(Envelope.UNKNOWN, Version.NONE, 0, new Clocks(new long[0], 0, 0));
 
     /** A holder of release 5 releases by a tombstone, at most this long after its ballot. */
     private static final long LATEST_RELEASE_MS = 10_000;
@@ -31,8 +30,7 @@ public record Found(Envelope state, Version version, long nowMs, Clocks clocks, 
                         state,
                         read.version(),
                         read.clocks().earliestMs(out.nowNs(), out.wallMs()),
-                        read.clocks(),
-                        Byte.toUnsignedInt(read.replicas()));
+                        read.clocks());
     }
 
     /** Only a write completes an expiry, so that no client sees the value again, whatever its clock says. */

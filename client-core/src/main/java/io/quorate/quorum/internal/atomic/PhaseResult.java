@@ -21,7 +21,6 @@ public sealed interface PhaseResult {
      * @param clocks the replicas' clocks
      * @param fate null unless an accept has lost, and no replica is known to have stored it
      * @param queueMarks for a queued prepare: the marks of {@code TurnFields} that any replica has set
-     * @param replicas bit mask of those that have answered
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Answered(
@@ -35,8 +34,7 @@ public sealed interface PhaseResult {
             long purgedUpTo,
             Clocks clocks,
             @Nullable AcceptFate fate,
-            byte queueMarks,
-            byte replicas)
+            byte queueMarks)
             implements PhaseResult {
         public Answered withoutFate() {
             return new Answered(
@@ -50,8 +48,7 @@ public sealed interface PhaseResult {
                     purgedUpTo,
                     clocks,
                     null,
-                    queueMarks,
-                    replicas);
+                    queueMarks);
         }
 
         /** Whether a replica has refused the ballot for its age. No real promise has the writer that it then reports. */

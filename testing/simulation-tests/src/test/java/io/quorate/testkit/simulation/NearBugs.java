@@ -14,15 +14,15 @@ final class NearBugs {
             bug(
                     "ONE_WITNESS_IS_ENOUGH",
                     script(NearScriptsTest.class, "shouldEndACopyWhenOneOfTwoWitnessesIsSilent"),
-                    in("Copy", "neededWitnesses = candidates.needed();", "")),
+                    in("Witnesses", "this.needed = needed;", "this.needed = 1;")),
             bug(
                     "ANY_REPLICA_IS_A_WITNESS",
                     script(NearScriptsTest.class, "shouldNotCountAReplicaWhenItHasNotAnsweredTheGet"),
-                    in("Copy", "&& (replicas & 1 << replica) != 0", "")),
+                    in("Witnesses", "held != null &&", "held == null ||")),
             bug(
                     "GAP_IGNORED",
                     script(NearScriptsTest.class, "shouldEndACopyWhenItsWitnessesHaveHadAGap"),
-                    in("Feed", "|| FeedFields.isGap(reply)", "")),
+                    in("Span", "&& !FeedFields.isGap(answer)", "")),
             bug(
                     "AGE_FROM_THE_ANSWER",
                     script(NearScriptsTest.class, "shouldGoByTheQuestionWhenItsAnswerIsLate"),
@@ -34,7 +34,7 @@ final class NearBugs {
             bug(
                     "EVERY_NOTICE_OUTLASTED",
                     script(NearScriptsTest.class, "shouldDropACopyAtOnceWhenAnotherClientWrites"),
-                    in("Copy", "&& noticedId == versionId", "")),
+                    in("Copy", "|| noticedId != versionId", "")),
             bug(
                     "OWN_PUT_IGNORED",
                     script(NearScriptsTest.class, "shouldDropACopyBeforeItsCallerResumesWhenItsOwnClientWrites"),
@@ -46,21 +46,35 @@ final class NearBugs {
             bug(
                     "WALL_CLOCK_IGNORED",
                     script(NearScriptsTest.class, "shouldEndACopyWhenEitherClockSaysSo"),
-                    in("Moment", "&& nowMs - wallMs < ageNs / NS_PER_MS", "")),
+                    in("Copy", "&& nowMs < untilMs", "")),
             bug(
                     "MONOTONIC_CLOCK_IGNORED",
                     script(NearScriptsTest.class, "shouldEndACopyWhenEitherClockSaysSo"),
-                    in("Moment", "nowNs - ns < ageNs &&", "")),
+                    in("Copy", "nowNs - untilNs < 0 &&", "")),
             bug(
                     "TTL_ENDS_LATE",
                     script(NearScriptsTest.class, "shouldEndACopyWhenItsTtlMayHaveEnded"),
-                    in("CopyReads", ".latestMs(", ".earliestMs(")),
+                    in("Reading", ".latestMs(", ".earliestMs(")),
             bug(
                     "NO_WITNESSES",
                     script(NearScriptsTest.class, "shouldSendNoGetForMinutesWhenOnlyOtherKeysChange"),
-                    in("Copy", "found.add(span);", "")),
-            bug(
-                    "UNUSED_FEED_RUNS",
+                    in("Witnesses", "mask |= 1 << replica;", "")),
+            bug("LATE_ANSWER_IGNORED", script(NearOutageTest.class, "shouldKeepAllCopiesWhenAnyOneNodeIsSilent"), in("Witnesses", "count(replica, held);", "")),
+bug("NEWER_ANSWER_COUNTS", script(NearScriptsTest.class, "shouldNotCountAReplicaWhenItsLateAnswerIsNewer"), in("Witnesses", "&& held.compareTo(returned) <= 0", "")),
+bug("ANY_STORE_COUNTS", script(NearScriptsTest.class, "shouldNotCountAnAnswerWhenItIsFromAnotherStoreThanTheSpan"), in("Span", "&& reply.incarnationHigh() == storeHigh && reply.incarnationLow() == storeLow", "")),
+bug("SPAN_OUTLASTS_ITS_ROSTER", script(NearScriptsTest.class, "shouldEndAllSpansWhenTheRosterChanges"), in("Span", "&& roster == question.roster()", "")),
+bug("LOST_WITNESS_NOT_REPLACED", script(NearOutageTest.class, "shouldMissNothingWhenDurableNodesRestartInTurn"), in("Feed", "? Refresh.ROUTINE", "? Refresh.NOT_NEEDED")),
+bug("KNOWN_GAP_WAITS", script(NearOutageTest.class, "shouldFindAChangeSoonWhenItKnowsOfAGap"), in("Feed", "!copy.hasWitnessesAmong(replicas)", "false")),
+bug("REFRESH_ADDS_TO_OVERLOAD", script(NearOutageTest.class, "shouldReadNothingInTheBackgroundWhenCallsWaitForTheWindow"), in("Refresher", "|| calls.engine().part(Overload.class).holdsCallsBack()", "")),
+bug("REFRESH_NOT_PACED", script(NearOutageTest.class, "shouldNeverWaitAndReadRarelyWhenABusyKeyIsRefreshedAhead"), in("Copy", "nowNs - refreshNs < 0", "false")),
+bug("FROZEN_TWICE", script(NearScriptsTest.class, "shouldServeAFrozenCopyOnlyWithinItsStalenessWhenNothingReplacesIt"), in("Copy", "extend(); isFrozen = true;", "isFrozen = false; extend(); isFrozen = true;")),
+bug("FROZEN_AFTER_ITS_SPAN_GREW", script(NearScriptsTest.class, "shouldFreezeAtTheFormerQuestionWhenANoticeIsLate"), in("Feed", "final long keyId = notices.getLong();", "final long keyId = notices.getLong(); source.span.askedAt = question.askedAt();")),
+bug("FROZEN_COPY_NEVER_AGES", seed("nearCaches", 4), in("Copy", "if (!isFrozen) {", "{")),
+bug("OWN_WRITE_SPARES_A_FROZEN_COPY", script(NearScriptsTest.class, "shouldEndAFrozenCopyWhenItsOwnClientWrites"), in("Copies", "copy -> true", "copy -> !copy.isFrozen()")),
+bug("WATCH_FREEZES", script(NearScriptsTest.class, "shouldShareOneGetWhenManyWatchOneKey"), in("Feeds", "toNanos(1), false)", "toNanos(1), true)")),
+bug("INVALIDATE_SPARES_A_REFRESH", script(NearOutageTest.class, "shouldVoidAGetInTheBackgroundWhenItsKeyIsInvalidated"), in("Copies", "isAtomic), copy -> copy.feed == feed", "isAtomic), Copy::isFrozen")),
+bug("SHARED_GET_OUTLASTS_A_TTL", script(NearOutageTest.class, "shouldNotShareAGetWhenItsValueHasExpiredSinceItBegan"), in("KeyLoad", "isOwner() ||", "true ||")),
+bug("UNUSED_FEED_RUNS",
                     script(NearScriptsTest.class, "shouldAskNoMoreWhenAFeedHasNoCopies"),
                     in("Feed", "copyCount.decrementAndGet();", "")),
             bug(
@@ -113,8 +127,8 @@ final class NearBugs {
                     in("NodeReply", "kind == ReplicaRequest.RING_STATE ?", "kind >= ReplicaRequest.RING_STATE ?")),
             bug(
                     "WITNESS_COUNTS_TOO_LONG",
-                    seed("nearCaches", 167_680_393),
-                    in("Copy", "span.askedAt.isWithin(maxStalenessNs,", "span.askedAt.isWithin(2 * maxStalenessNs,")));
+                    seed("nearCaches", 167_680_397),
+                    in("Copy", "= feed.staleness.maxNs();", "= feed.staleness.maxNs() * (from == began ? 1 : 2);")));
 
     private NearBugs() {}
 }

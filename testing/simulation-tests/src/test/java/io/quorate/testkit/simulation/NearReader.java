@@ -3,6 +3,7 @@ package io.quorate.testkit.simulation;
 import io.quorate.engine.internal.feed.Copy;
 import io.quorate.engine.internal.feed.Feed;
 import io.quorate.engine.internal.feed.Feeds;
+import io.quorate.engine.internal.feed.Staleness;
 import io.quorate.engine.internal.local.CopyReads;
 import io.quorate.engine.internal.local.KeyState;
 import io.quorate.engine.internal.local.KeyWatches;
@@ -32,8 +33,8 @@ final class NearReader {
         this.env = client.calls(1).env();
     }
 
-    static Feed subscribe(final ClientProcess client, final long maxStalenessNs) {
-        return client.engine().part(Feeds.class).subscribe(Crowd.KEY, maxStalenessNs);
+    static Feed subscribe(final ClientProcess client, final Staleness staleness) {
+        return client.engine().part(Feeds.class).subscribe(Crowd.KEY, staleness);
     }
 
     boolean isFresh() {
@@ -69,7 +70,7 @@ final class NearReader {
         client.engine().part(KeyWatches.class).add(key, isAtomic, Crowd.TIMEOUT_NS, handler(onState, error -> {}));
     }
 
-    private static CopyReads.Handler handler(final Consumer<KeyState> onState, final Consumer<Throwable> onError) {
+    static CopyReads.Handler handler(final Consumer<KeyState> onState, final Consumer<Throwable> onError) {
         return new CopyReads.Handler() {
             @Override
             public void onState(final KeyState state) {

@@ -7,16 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.internal.atomic.LeaseHolder;
+import io.quorate.engine.internal.feed.Copy;
 import io.quorate.engine.internal.feed.Feed;
 import io.quorate.engine.internal.feed.Feeds;
+import io.quorate.engine.internal.feed.Staleness;
+import io.quorate.engine.internal.local.CopyReads;
 import io.quorate.engine.internal.local.KeyState;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Ttl;
+import io.quorate.time.Env;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +38,7 @@ final class NearScriptsTest {
 
     private final Crowd crowd = new Crowd(2, 10, 0, 1_000);
     private final ClientProcess client = crowd.clients.get(0);
-    private final Feed feed = NearReader.subscribe(client, STALENESS_NS);
+    private final Feed feed = NearReader.subscribe(client, new Staleness(STALENESS_NS, false));
     private final NearReader plain = new NearReader(client, feed, Crowd.KEY, false);
     private final NearReader atomic = new NearReader(client, feed, Crowd.KEY, true);
 
@@ -241,6 +246,122 @@ final class NearScriptsTest {
             assertTrue(next.isDone(), crowd::toString);
             crowd.await(Crowd.release(next.join().orElseThrow()));
         }
+    }
+
+    @Test
+    void shouldNotCountAReplicaWhenItsLateAnswerIsNewer() {
+        cut(1, 0);
+        route(1, 1).hold(crowd.world.nowNs() + 200 * MS);
+        // A set has one phase, and no read repair brings it to node 0.
+        final var write = crowd.call(1, Changes.set(Crowd.KEY, Ttl.NONE), Crowd.TIMEOUT_NS);
+        crowd.run(50 * MS);
+        route(0, 2).hold(crowd.world.nowNs() + 50 * MS);
+        assertNull(crowd.await(atomic.get()).value());
+        cut(0, 1);
+        crowd.await(write);
+        crowd.run(STALENESS_NS);
+
+        assertFalse(atomic.isFresh());
+    }
+
+    @Test
+    void shouldNotCountAnAnswerWhenItIsFromAnotherStoreThanTheSpan() {
+        final Feed patient = NearReader.subscribe(client, new Staleness(20 * Crowd.SECOND_NS, false));
+        crowd.run(100 * MS);
+        final Copy copy = client.engine().part(Feeds.class).newCopy(patient, Crowd.KEY, false);
+        crowd.run(5 * Crowd.SECOND_NS);
+        replaceStore(2);
+        cut(0, 1);
+        final CompletableFuture<KeyState> get = new CompletableFuture<>();
+        client.engine()
+                .part(CopyReads.class)
+                .read(copy, Crowd.KEY, false, Crowd.TIMEOUT_NS, NearReader.handler(get::complete, get::completeExceptionally));
+        crowd.await(get);
+        crowd.run(6 * Crowd.SECOND_NS);
+
+        final Env env = client.calls(1).env();
+        assertFalse(copy.isFresh(env.nowNs(), env.wallMs()));
+    }
+
+    @Test
+    void shouldEndAllSpansWhenTheRosterChanges() {
+        crowd.await(plain.get());
+        replaceStore(2);
+
+        assertStaleInTime();
+    }
+
+    @Test
+    void shouldServeAFrozenCopyOnlyWithinItsStalenessWhenNothingReplacesIt() {
+        final NearReader reader = freezingReader();
+        put();
+        crowd.run(20 * MS);
+        assertTrue(reader.isFresh());
+
+        // A second notice must not make it younger.
+        crowd.run(STALENESS_NS / 2);
+        put();
+        crowd.run(STALENESS_NS / 2 - 25 * MS);
+        assertFalse(reader.isFresh());
+    }
+
+    @Test
+    void shouldFreezeAtTheFormerQuestionWhenANoticeIsLate() {
+        final NearReader reader = freezingReader();
+        cut(1, 0);
+        client.process().pause();
+        crowd.run(STALENESS_NS / 2);
+        put();
+        crowd.run(STALENESS_NS);
+        // Node 0 answers first, and has nothing to tell.
+        route(0, 1).setDistance(150 * MS);
+        route(0, 2).setDistance(150 * MS);
+        client.process().resume();
+        crowd.run(200 * MS);
+
+        assertFalse(reader.isFresh());
+    }
+
+    @Test
+    void shouldEndAFrozenCopyWhenItsOwnClientWrites() {
+        final NearReader reader = freezingReader();
+        put();
+        crowd.await(NearReader.write(client, OperationKind.PUT, Crowd.KEY));
+
+        assertFalse(reader.isFresh());
+    }
+
+    @Test
+    void shouldShareOneGetWhenManyWatchOneKey() {
+        final List<Version> seen = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            NearReader.watch(client, Crowd.KEY, false, state -> seen.add(state.version()));
+        }
+        crowd.run(Crowd.SECOND_NS);
+        seen.clear();
+        final long gets = crowd.count(0, Counter.GETS);
+
+        final Version version = put();
+        crowd.run(50 * MS);
+
+        assertEquals(Collections.nCopies(50, version), seen);
+        assertEquals(gets + 1, crowd.count(0, Counter.GETS));
+    }
+
+    /** Only its witnesses keep its copy. */
+    private NearReader freezingReader() {
+        final NearReader reader =
+                new NearReader(client, NearReader.subscribe(client, new Staleness(STALENESS_NS, true)), Crowd.KEY, false);
+        crowd.run(100 * MS);
+        crowd.await(reader.get());
+        crowd.run(2 * STALENESS_NS);
+        return reader;
+    }
+
+    private void replaceStore(final int node) {
+        crowd.cluster.peerNetwork().routes().forEach(route -> route.cut(true, true, -1));
+        crowd.cluster.nodes().get(node).lose(0);
+        crowd.run(10 * Crowd.SECOND_NS);
     }
 
     private void readWithout(final int node) {

@@ -1,5 +1,7 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.AtomicValue;
+import io.quorate.GetResult;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.atomic.AtomicEngine;
@@ -7,6 +9,9 @@ import io.quorate.engine.internal.feed.Feed;
 import io.quorate.engine.internal.local.KeyState;
 import io.quorate.error.ClockSkewException;
 import io.quorate.metrics.OperationKind;
+import io.quorate.near.NearCacheBuilder;
+import io.quorate.near.NearView;
+import io.quorate.near.SimulatedCaches;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
@@ -17,6 +22,7 @@ import io.quorate.transport.AtomicStates;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -25,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Near caches and watches of a plain key and an atomic one, amid the faults of one seed. */
 final class NearSimulation {
@@ -42,10 +49,10 @@ final class NearSimulation {
     private final long stalenessNs;
     private final byte[] key;
     private final List<Write> writes = new ArrayList<>();
-    private final Map<NearReader, KeyState> watched = new LinkedHashMap<>();
+    private final Map<User, KeyState> watched = new LinkedHashMap<>();
 
     private static final class Write {
-        NearReader writer;
+        User writer;
         long beganNs;
         long acknowledgedNs = Long.MAX_VALUE;
 
@@ -110,7 +117,7 @@ final class NearSimulation {
     private boolean awaitWatches() {
         return cluster.await(60 * Crowd.SECOND_NS, () -> watched.entrySet().stream()
                 .allMatch(last -> last.getValue() != null
-                        && missedBy(last.getKey(), last.getValue(), world.nowNs() + stalenessNs) == null));
+                        && missedBy(last.getKey(), last.getValue().version(), world.nowNs(), world.nowNs()) == null));
     }
 
     /** A ballot from the future fails every get that needs a round, until its time has come. */
@@ -127,11 +134,19 @@ final class NearSimulation {
     }
 
     private void begin(final ClientProcess client) {
-        final Feed feed = NearReader.subscribe(client, stalenessNs);
         for (final boolean isAtomic : List.of(false, true)) {
-            final NearReader reader = new NearReader(client, feed, key, isAtomic);
-            final long[] loadedNs = new long[1];
-            repeat(client, stalenessNs / 8.0, () -> read(reader, loadedNs));
+            final User reader = new User(client, isAtomic);
+            final NearCacheBuilder chosen =
+                SimulatedCaches.builder(client.calls(4), "k").maxStaleness(Duration.ofNanos(stalenessNs));
+            // Every seed has both kinds of cache, for both kinds of key.
+            if ((cluster.clients().indexOf(client) % 2 == 0) == isAtomic) {
+                chosen.refreshAhead();
+            }
+            final Cache<?> cache = isAtomic
+                    ? new Cache<>(reader, chosen.buildAtomic(), AtomicValue::version)
+                    : new Cache<>(reader, chosen.build(), GetResult::version);
+            repeat(client, stalenessNs / 8.0, cache::read);
+            repeat(client, stalenessNs * 20.0, cache::invalidate);
             repeat(client, stalenessNs * random.logUniform(2, 20), () -> write(reader));
             client.process().after(random.between(0, RUN_NS), () -> {
                 watched.put(reader, null);
@@ -149,27 +164,64 @@ final class NearSimulation {
         });
     }
 
-    private void read(final NearReader reader, final long[] loadedNs) {
-        final long beganNs = world.nowNs();
-        loadedNs[0] = reader.isFresh() ? loadedNs[0] : beganNs;
-        witnessedReads += beganNs - loadedNs[0] > stalenessNs ? 1 : 0;
-        final var unused = reader.get().thenAccept(state -> {
-            reads++;
-            final Write missed = missedBy(reader, state, beganNs);
-            if (missed != null) {
-                violations.add(reader.client.name() + " reads " + state.version()
-                        + (reader.isAtomic ? " (atomic) " : " ") + (beganNs - missed.acknowledgedNs) + " ns after "
-                        + missed.writer.client.name() + " wrote " + missed.floor + "; promised: " + stalenessNs);
+    private record User(ClientProcess client, boolean isAtomic) {}
+
+    private final class Cache<R> {
+        private final User reader;
+        private final NearView<R> view;
+        private final Function<R, Version> versionOf;
+        private final String name = new String(key, StandardCharsets.US_ASCII);
+        private long invalidatedNs;
+        private long loads;
+        private long loadedNs;
+
+        Cache(final User reader, final NearView<R> view, final Function<R, Version> versionOf) {
+            this.reader = reader;
+            this.view = view;
+            this.versionOf = versionOf;
+        }
+
+        void invalidate() {
+            invalidatedNs = world.nowNs();
+            view.invalidate(key);
+        }
+
+        void read() {
+            final long beganNs = world.nowNs();
+            final long dueNs = Math.max(invalidatedNs, beganNs - stalenessNs);
+            final var unused = get().thenApply(versionOf).thenAccept(version -> {
+                reads++;
+                final Write missed = missedBy(reader, version, beganNs, dueNs);
+                if (missed != null) {
+                    violations.add(reader.client.name() + " reads " + version + (reader.isAtomic ? " (atomic) " : " ")
+                            + (beganNs - missed.acknowledgedNs) + " ns after " + missed.writer.client.name()
+                            + " wrote " + missed.floor + "; promised: " + (beganNs - dueNs));
+                }
+            });
+            loadedNs = view.stats().loads() == loads ? loadedNs : beganNs;
+            loads = view.stats().loads();
+            witnessedReads += beganNs - loadedNs > stalenessNs ? 1 : 0;
+        }
+
+        private CompletableFuture<R> get() {
+            if (random.chance(0.7)) {
+                return view.async().get(name);
             }
-        });
+            // Only two misses make a chunk.
+            if (!reader.isAtomic && random.chance(0.1)) {
+                view.invalidateAll();
+            }
+            return view.async().getAll(List.of(name, name + "+")).thenApply(all -> all.get(name).orElseThrow());
+        }
     }
 
-    private Write missedBy(final NearReader reader, final KeyState state, final long beganNs) {
+    /** The reader's own writes are due when the read begins, and all others at {@code dueNs}. */
+    private Write missedBy(final User reader, final Version version, final long beganNs, final long dueNs) {
         for (final Write write : writes) {
             final boolean isDue = write.writer.isAtomic == reader.isAtomic
-                    && write.acknowledgedNs < beganNs - (write.writer == reader ? 0 : stalenessNs);
-            final boolean isSeen = state.version() != null
-                    ? state.version().compareTo(write.floor) >= 0
+                    && write.acknowledgedNs < (write.writer.equals(reader) ? beganNs : dueNs);
+            final boolean isSeen = version != null
+                    ? version.compareTo(write.floor) >= 0
                     : reader.isAtomic
                             && writes.stream().anyMatch(other -> other.mayEnd && other.acknowledgedNs >= write.beganNs);
             if (isDue && !isSeen) {
@@ -179,7 +231,7 @@ final class NearSimulation {
         return null;
     }
 
-    private void write(final NearReader writer) {
+    private void write(final User writer) {
         final Write write = new Write();
         write.writer = writer;
         write.beganNs = world.nowNs();

@@ -223,8 +223,7 @@ final class NoOverloadTest {
         load.run(5 * SECOND);
         final LeaseHolder lease = Peak.acquire(load, 0);
 
-        final SimulatedNode first = load.cluster.nodes().get(0);
-        first.restart(first.storage().folder(), SimulatedNode.Options.RIGHT, 2_500 * MS);
+        load.cluster.nodes().get(0).lose(2_500 * MS);
         load.cluster.network().route(0, 1).hold(load.world.nowNs() + 20 * SECOND);
         load.run(12 * SECOND);
 

@@ -26,7 +26,7 @@ import javax.tools.ToolProvider;
 final class PlantedSource {
 
     private static final List<String> SOURCES =
-            List.of("client-core/src/main/java", "server/storage-node/src/main/java", "testing/testkit/src/main/java");
+            List.of("client-core/src/main/java", "server/storage-node/src/main/java", "testing/testkit/src/main/java", "integrations/near-cache/src/main/java");
     private static final Map<String, Path> FILES = filesByName();
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 

@@ -90,7 +90,6 @@ final class SetStepsTest implements KeyEffects {
                         0,
                         new Clocks(new long[0], nowNs, nowNs),
                         null,
-                        (byte) 0,
                         (byte) 0),
                 this);
         proposer.proceed(this);

@@ -25,7 +25,7 @@ final class SimulatedStorage {
     private final SimulatedEnv env;
     private final PlantedBug bug;
     private final Runnable onSyncFailure;
-    private final boolean durable;
+    private boolean durable;
     private final boolean endsTombstones;
     private @Nullable SimulatedDisk disk;
     private SimulatedFacts facts = new SimulatedFacts();
@@ -136,6 +136,11 @@ final class SimulatedStorage {
 
     SimulatedFacts facts() {
         return facts;
+    }
+
+    /** Its next store has a disk. */
+    void makeDurable() {
+        durable = true;
     }
 
     /** The folder in use. */

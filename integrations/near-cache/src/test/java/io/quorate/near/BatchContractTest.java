@@ -1,4 +1,4 @@
-package io.quorate.transport.inprocess;
+package io.quorate.near;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,6 +19,8 @@ import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.TracingListener;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.transport.inprocess.EmbeddedCluster;
+import io.quorate.transport.inprocess.EmbeddedNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,14 +44,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every batch method is one call from its first key to its last, and does to each key what a single call would. */
+/**
+ * Every batch method is one call from its first key to its last, and does to each key what a single call would. It is in this module since that
+ * sees all of them: the client's, and those of near caches.
+ */
 @Timeout(180)
 final class BatchContractTest {
 
     private static final Duration PATIENT = Duration.ofMinutes(1);
     private static final int CONCURRENCY = 16;
     private static final int LARGEST = 32 << 10;
-    private static final String METHODS = "io.quorate.transport.inprocess.BatchMethod#all";
+    private static final String METHODS = "io.quorate.near.BatchMethod#all";
 
     private final EmbeddedCluster cluster =
             EmbeddedCluster.builder().nodes(5).limits(128, LARGEST).start();

@@ -1,4 +1,4 @@
-package io.quorate.transport.inprocess;
+package io.quorate.near;
 
 import io.quorate.AsyncAtomicKeys;
 import io.quorate.AsyncAtomicMap;
@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One batch method of the API, behind a form that all share. They are found by reflection, so a new one is tested too. */
-record BatchMethod(Class<?> type, Function<QuorateClient, Object> view, Method method) {
+record BatchMethod(String owner, Function<QuorateClient, Object> view, Method method) {
 
     /** That of the map {@code m}. */
     static final String PREFIX = "m/";
@@ -47,19 +47,31 @@ record BatchMethod(Class<?> type, Function<QuorateClient, Object> view, Method m
                         of(AtomicMap.class, client -> client.atomic().map("m", Codec.TEXT)),
                         of(
                                 AsyncAtomicMap.class,
-                                client -> client.atomic().async().map("m", Codec.TEXT)))
+                                client -> client.atomic().async().map("m", Codec.TEXT)),
+of(NearView.class, client -> near(client).build()),
+of(AsyncNearView.class, client -> near(client).build().async()),
+of("AtomicNearView", NearView.class, client -> near(client).buildAtomic()),
+of("AsyncAtomicNearView", AsyncNearView.class, client -> near(client).buildAtomic().async()))
                 .flatMap(methods -> methods);
     }
 
     private static Stream<BatchMethod> of(final Class<?> type, final Function<QuorateClient, Object> view) {
+        return of(type.getSimpleName(), type, view);
+    }
+
+    private static Stream<BatchMethod> of(final String owner, final Class<?> type, final Function<QuorateClient, Object> view) {
         return Stream.of(type.getMethods())
-                .filter(method -> method.getName().contains("All") && method.getDeclaringClass() != Object.class)
+                .filter(method -> method.getName().contains("All") && method.getParameterCount() > 0)
                 .sorted(Comparator.comparing(Method::toString))
-                .map(method -> new BatchMethod(type, view, method));
+                .map(method -> new BatchMethod(owner, view, method));
+    }
+
+    private static NearCacheBuilder near(final QuorateClient client) {
+        return NearCache.builder(client, PREFIX);
     }
 
     boolean isAtomic() {
-        return type.getSimpleName().contains("Atomic");
+        return owner.contains("Atomic");
     }
 
     boolean reads() {
@@ -75,7 +87,7 @@ record BatchMethod(Class<?> type, Function<QuorateClient, Object> view, Method m
     }
 
     private boolean isOfMap() {
-        return type.getSimpleName().endsWith("Map");
+        return owner.endsWith("Map");
     }
 
     /** Calls it on this thread, and waits for its end. Only writes use the values. */
@@ -147,6 +159,6 @@ record BatchMethod(Class<?> type, Function<QuorateClient, Object> view, Method m
 
     @Override
     public String toString() {
-        return type.getSimpleName() + "." + method.getName() + "/" + method.getParameterCount();
+        return owner + "." + method.getName() + "/" + method.getParameterCount();
     }
 }
