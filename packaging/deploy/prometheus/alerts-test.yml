@@ -25,6 +25,8 @@ tests:
       - {series: 'quorate_node_allowed_bytes{node="a"}', values: "100x30"}
       - {series: 'quorate_node_allowed_bytes{node="b"}', values: "100x30"}
       - {series: 'quorate_node_allowed_bytes{node="c"}', values: "_x15 NaN NaN NaN NaN NaN NaN"}
+      - {series: 'quorate_node_rate_limits{node="a"}', values: "0x30"}
+      - {series: 'quorate_node_rate_limits{node="b"}', values: "1x30"}
       - {series: 'quorate_node_purge_blocked{node="a"}', values: "0x10 1x20"}
       - {series: 'quorate_node_purge_blocked{node="b"}', values: "1x30"}
       - {series: 'quorate_node_clock_offset_seconds{node="a"}', values: "-6x30"}
@@ -56,6 +58,7 @@ tests:
           - {labels: '{alertname="QuorateNodeFailsRequests", node="a"}', value: 1}
           - {labels: '{alertname="QuorateNodeOverloaded", node="b"}', value: 1}
           - {labels: '{alertname="QuorateNodeNearlyFull", node="a"}', value: 1}
+          - {labels: '{alertname="QuorateRateLimitsNearlyFull", node="b"}', value: 1}
           - {labels: '{alertname="QuoratePurgeBlocked", node="b"}', value: 1}
           - {labels: '{alertname="QuorateClockOff", node="a"}', value: 1}
           - {labels: '{alertname="QuorateClockSetBack", node="b"}', value: 1}

@@ -46,6 +46,13 @@ groups:
         annotations:
           summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its space"
           description: "At 100% it refuses new data. Delete keys or add space: see docs/capacity.md."
+      - alert: QuorateRateLimitsNearlyFull
+        expr: quorate_node_used_bytes / quorate_node_allowed_bytes >= 0.7 and quorate_node_rate_limits == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its space, and holds rate limits"
+          description: "From 75% it refuses new windows, which can stop logins. Delete keys or add space: see docs/capacity.md."
       - alert: QuoratePurgeBlocked
         expr: quorate_node_purge_blocked == 1
         for: 15m

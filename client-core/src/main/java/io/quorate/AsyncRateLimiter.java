@@ -37,6 +37,29 @@ public final class AsyncRateLimiter {
     }
 
     /**
+     * Tells what a call for one permit would get, and takes none. It always asks the cluster, and follows the fallback.
+     *
+     * @param key whom to limit, such as a user or an address
+     * @return the decision; without a window, the whole limit remains and {@code resetAfter} is 0
+     * @since 0.8.0
+     */
+    public CompletableFuture<RateLimitResult> peek(final String key) {
+        return ApiFutures.started(() -> calls.peek(key));
+    }
+
+    /**
+     * Ends a key's window, so that its next call begins a new one. Other clients use up their blocks. One that remembers a refusal checks it in
+     * the background, at a call 3 s or more after it last asked. A failure is thrown whatever the fallback, and the call can be repeated.
+     *
+     * @param key whom to limit, such as a user or an address
+     * @return whether it had a window
+     * @since 0.8.0
+     */
+    public CompletableFuture<Boolean> reset(final String key) {
+        return ApiFutures.started(() -> calls.reset(key));
+    }
+
+    /**
      * Returns a limiter that decides otherwise when the cluster cannot.
      *
      * @param fallback {@code THROW} by default

@@ -243,7 +243,7 @@ record AtomicCalls(
         return lineage.mayHaveDroppedAny(attempts) ? AtomicFate.UNKNOWN : AtomicFate.NOT_APPLIED;
     }
 
-    private <T> CallFuture<T> begin(
+    <T> CallFuture<T> begin(
             final byte[] key, final byte @Nullable [] value, final Change change, final Function<Verdict, T> reader) {
         final ManagedFuture<T> future = new ManagedFuture<>(calls, options.executor());
         final boolean isForCache = purpose == Purpose.CACHE && value != null && change.kind() != Change.Kind.RELEASING;
@@ -253,7 +253,7 @@ record AtomicCalls(
     }
 
     /** For a rate limiter, whose future may turn an error into a result. */
-    <T> CallFuture<T> takePermits(
+    <T> CallFuture<T> beginForLimiter(
             final byte[] key, final Change change, final ManagedFuture<T> future, final Function<Verdict, T> reader) {
         return begin(key, null, change, new ShareCaller<>(SpaceShare.LIMITER, future, reader));
     }
@@ -299,7 +299,7 @@ record AtomicCalls(
             }
             try {
                 future.resolve(reader.apply(verdict));
-            } catch (final OutOfMemoryError e) {
+            } catch (final OutOfMemoryError | ValidationException e) {
                 future.reject(e);
             }
         }

@@ -576,10 +576,7 @@ public final class AtomicKeys {
     public <T extends @Nullable Object, E extends Exception> T withLease(
             final String name, final Duration ttl, final Duration wait, final LeaseWork<T, E> work) throws E {
         Objects.requireNonNull(work, "work");
-        final LeaseRequest request = new LeaseRequest(settings, name, ttl, wait, Duration.ZERO);
-        try (Lease lease = request.await(blocking).orElseThrow(request::notAcquired)) {
-            return work.run(lease);
-        }
+        return new LeaseRequest(settings, name, ttl, wait, Duration.ZERO).runHere(blocking, work);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.quorate.call.internal.DeliveryFuture;
 import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.engine.internal.atomic.LeaseWaiter;
+import io.quorate.engine.internal.atomic.OpenWork;
 import io.quorate.error.LeaseNotAcquiredException;
 import io.quorate.error.QuorateException;
 import io.quorate.validation.KeyText;
@@ -105,12 +106,30 @@ final class LeaseRequest {
         return future;
     }
 
+    <T extends @Nullable Object, E extends Exception> T runHere(
+            final BlockingCalls blocking, final LeaseWork<T, E> work) throws E {
+        final OpenWork open = calls.engine().work();
+        final Lease lease = await(blocking).orElseThrow(this::notAcquired);
+        open.enter();
+        open.beginOnThread();
+        try (lease) {
+            return work.run(lease);
+        } finally {
+            open.endOnThread();
+            open.leave();
+        }
+    }
+
     <T> CompletableFuture<T> run(final Function<Lease, ? extends CompletionStage<T>> work) {
-        return new WorkUnderLease<T>(calls.calls(), calls.options().executor(), work)
+        return new WorkUnderLease<T>(
+                        calls.calls(),
+                        calls.options().executor(),
+                        calls.engine().work(),
+                        work)
                 .after(start(null), this::notAcquired);
     }
 
-    LeaseNotAcquiredException notAcquired() {
+    private LeaseNotAcquiredException notAcquired() {
         return new LeaseNotAcquiredException("others have held lease \"" + KeyText.of(calls.key(name))
                 + "\" for the whole wait of " + TimeUnit.NANOSECONDS.toMillis(request.waitNs())
                 + " ms, so the work has not run: wait longer, or try later");

@@ -2,6 +2,8 @@ package io.quorate;
 
 import io.quorate.call.internal.CallFuture;
 import io.quorate.call.internal.ManagedFuture;
+import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.atomic.RefusalCheck;
 import io.quorate.engine.internal.limit.Allowance;
 import io.quorate.engine.internal.limit.PermitDecision;
 import io.quorate.engine.internal.limit.PermitRequest;
@@ -11,6 +13,8 @@ import io.quorate.error.NoNodesException;
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
+import io.quorate.metrics.Counter;
+import io.quorate.quorum.internal.atomic.Changes;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +34,13 @@ record LimiterCalls(AtomicCalls keys, WindowLimit limit, RateLimiter.Fallback fa
             throw new IllegalArgumentException(
                     "window=" + window + " must be 1 ms to 100 years: pass a time like Duration.ofMinutes(1)");
         }
-        return new LimiterCalls(
-                keys, new WindowLimit(name, limit, AtomicCalls.roundedUpMs(window), true), RateLimiter.Fallback.THROW);
+        final WindowLimit settings = new WindowLimit(name, limit, AtomicCalls.roundedUpMs(window), true);
+        final String warning =
+                keys.engine().limiters().warnings().of(settings, keys.ttl().notBeforeMs() != 0);
+        if (warning != null) {
+            keys.calls().faults().warn(warning);
+        }
+        return new LimiterCalls(keys, settings, RateLimiter.Fallback.THROW);
     }
 
     LimiterCalls withFallback(final RateLimiter.Fallback newFallback) {
@@ -53,9 +62,19 @@ record LimiterCalls(AtomicCalls keys, WindowLimit limit, RateLimiter.Fallback fa
             throw new IllegalArgumentException("permits=" + permits + " must be 1 to the limit of " + limit.permits()
                     + ": ask for a number in that range, or raise the limit");
         }
-        final PermitDecision decision =
-                keys.engine().isRunning() ? allowanceOf(key).tryLocally(permits) : null;
-        return decision == null ? null : resultOf(decision);
+        final AtomicEngine engine = keys.engine();
+        final Allowance allowance = allowanceOf(key);
+        final PermitDecision decision = engine.isRunning() ? allowance.tryLocally(permits) : null;
+        if (decision == null) {
+            return null;
+        }
+        if (!decision.isAllowed() && engine.limiters().checks().isDue(allowance)) {
+            engine.limiters()
+                    .checks()
+                    .onRefusal(
+                            allowance, () -> RefusalCheck.start(engine, allowance, counterOf(key), keys.timeoutNs()));
+        }
+        return counted(resultOf(decision));
     }
 
     CallFuture<RateLimitResult> tryAcquire(final String key, final long permits) {
@@ -71,7 +90,7 @@ record LimiterCalls(AtomicCalls keys, WindowLimit limit, RateLimiter.Fallback fa
 
     /** Each call makes its own change, with its own deadline. Those of one key share their rounds. */
     CallFuture<RateLimitResult> ask(final String key, final long permits) {
-        final byte[] counter = keys.key(limit.name() + '/' + limit.windowMs() + "ms/" + key);
+        final byte[] counter = counterOf(key);
         final Allowance allowance = allowanceOf(key);
         final PermitRequest request = allowance.newRequest(permits);
         final ManagedFuture<RateLimitResult> future =
@@ -79,23 +98,64 @@ record LimiterCalls(AtomicCalls keys, WindowLimit limit, RateLimiter.Fallback fa
                     @Override
                     public void reject(final Throwable error) {
                         allowance.onFailure(request);
-                        if (fallback != RateLimiter.Fallback.THROW
-                                && error instanceof QuorateException cause
-                                && isOutage(cause)) {
-                            resolve(new RateLimitResult(
-                                    fallback == RateLimiter.Fallback.ALLOW, limit.permits(), 0, Duration.ZERO, cause));
+                        final RateLimitResult decided = fallbackFor(error);
+                        if (decided != null) {
+                            resolve(counted(decided));
                         } else {
                             super.reject(error);
                         }
                     }
                 };
         try {
-            return keys.takePermits(
-                    counter, request, future, verdict -> resultOf(allowance.onVerdict(request, verdict)));
+            return keys.beginForLimiter(
+                    counter, request, future, verdict -> counted(resultOf(allowance.onVerdict(request, verdict))));
         } catch (final RuntimeException | Error e) {
             allowance.onFailure(request);
             throw e;
         }
+    }
+
+    CallFuture<RateLimitResult> peek(final String key) {
+        final Allowance allowance = allowanceOf(key);
+        final long knownWindow = allowance.knownWindow();
+        final ManagedFuture<RateLimitResult> future =
+                new ManagedFuture<>(keys.calls(), keys.options().executor()) {
+                    @Override
+                    public void reject(final Throwable error) {
+                        final RateLimitResult decided = fallbackFor(error);
+                        if (decided != null) {
+                            resolve(decided);
+                        } else {
+                            super.reject(error);
+                        }
+                    }
+                };
+        return keys.beginForLimiter(
+                counterOf(key), Changes.GET, future, read -> resultOf(allowance.onRead(knownWindow, read)));
+    }
+
+    CallFuture<Boolean> reset(final String key) {
+        return keys.begin(counterOf(key), null, Changes.DELETE, verdict -> {
+            keys.engine().limiters().allowances().forget(limit, key);
+            return verdict.isApplied();
+        });
+    }
+
+    private byte[] counterOf(final String key) {
+        return keys.key(limit.counterOf(Objects.requireNonNull(key, "key")));
+    }
+
+    /** Null if the error has to be thrown. */
+    private @Nullable RateLimitResult fallbackFor(final Throwable error) {
+        return fallback != RateLimiter.Fallback.THROW && error instanceof QuorateException cause && isOutage(cause)
+                ? new RateLimitResult(fallback == RateLimiter.Fallback.ALLOW, limit.permits(), 0, Duration.ZERO, cause)
+                : null;
+    }
+
+    private RateLimitResult counted(final RateLimitResult result) {
+        final Counter byCount = result.allowed() ? Counter.LIMITER_ALLOWED : Counter.LIMITER_REFUSED;
+        keys.calls().engine().metrics().increment(result.failure() == null ? byCount : Counter.LIMITER_FALLBACKS);
+        return result;
     }
 
     /** A mistake, such as a key that is too long, must not get past the limit. */
@@ -109,7 +169,7 @@ record LimiterCalls(AtomicCalls keys, WindowLimit limit, RateLimiter.Fallback fa
     }
 
     private Allowance allowanceOf(final String key) {
-        return keys.engine().allowances().of(limit, Objects.requireNonNull(key, "key"));
+        return keys.engine().limiters().allowances().of(limit, Objects.requireNonNull(key, "key"));
     }
 
     private RateLimitResult resultOf(final PermitDecision decision) {

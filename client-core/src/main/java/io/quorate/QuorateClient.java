@@ -763,7 +763,9 @@ public final class QuorateClient implements AutoCloseable {
     /**
      * Closes the client: refuses new operations, waits for those in flight, fails the rest with {@link io.quorate.error.ClientClosedException},
      * and closes the transport unless {@link QuorateClientBuilder#closeTransport} says otherwise. Idempotent.
-     * A batch is in flight up to its last key. Waits for leases fail at once, and leave their queues within the drain. Leases that are held are not released.
+     * A batch is in flight up to its last key. Waits for leases fail at once, and leave their queues within the drain. Leases from {@code acquire} are not released.
+     *
+     * <p>It first waits for work under {@code withLease}, unless this thread is running that work. Meanwhile it refuses only new leases.
      *
      * @param drain the longest wait for operations in flight, 0 to 24 hours; an interrupt ends it
      * @throws IllegalStateException on a thread that the client itself needs

@@ -13,7 +13,7 @@ import io.quorate.call.internal.BlockingCalls;
  * <p><b>Guarantee.</b> A window never allows more than the limit, unless {@link Fallback#ALLOW} decides. Windows are fixed: one begins with a key's
  * first call, so twice the limit can pass around its end.
  *
- * <p><b>Cost.</b> Once a client knows that a window is used up, it refuses without a request. For a busy key it takes permits ahead, in blocks.
+ * <p><b>Cost.</b> Once a client knows that a window is used up, it refuses at once, and checks that every few seconds. For a busy key it takes permits ahead, in blocks.
  * What it does not use is lost, so a window may refuse early: without failures, no call that fits into 88% of the limit.
  *
  * <p><b>Threads.</b> Immutable and thread-safe. Calls block like those of {@link AtomicKeys}. Limiters of one client with the same settings share
@@ -72,6 +72,31 @@ public final class RateLimiter {
         return local != null
                 ? local
                 : blocking.await(calls.ask(key, permits), calls.keys().timeoutNs(), OPERATION);
+    }
+
+    /**
+     * Tells what a call for one permit would get, and takes none. It always asks the cluster, and follows the fallback.
+     *
+     * @param key whom to limit, such as a user or an address
+     * @return the decision; without a window, the whole limit remains and {@code resetAfter} is 0
+     * @since 0.8.0
+     */
+    public RateLimitResult peek(final String key) {
+        blocking.check("peek");
+        return blocking.await(calls.peek(key), calls.keys().timeoutNs(), "peek");
+    }
+
+    /**
+     * Ends a key's window, so that its next call begins a new one. Other clients use up their blocks. One that remembers a refusal checks it in
+     * the background, at a call 3 s or more after it last asked. A failure is thrown whatever the fallback, and the call can be repeated.
+     *
+     * @param key whom to limit, such as a user or an address
+     * @return whether it had a window
+     * @since 0.8.0
+     */
+    public boolean reset(final String key) {
+        blocking.check("reset");
+        return blocking.await(calls.reset(key), calls.keys().timeoutNs(), "reset");
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quorate;
 
 import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.ResourceFuture;
+import io.quorate.engine.internal.atomic.OpenWork;
 import io.quorate.error.QuorateException;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +26,7 @@ final class WorkUnderLease<T> {
 
     private final ResourceFuture<T> whole;
     private final Executor executor;
+    private final OpenWork open;
     private final Function<Lease, ? extends CompletionStage<T>> work;
 
     /** Set by whoever is first, and so has to release: the work as it begins, or what keeps it from that. */
@@ -33,10 +35,12 @@ final class WorkUnderLease<T> {
     WorkUnderLease(
             final Calls calls,
             final @Nullable Executor executor,
+            final OpenWork open,
             final Function<Lease, ? extends CompletionStage<T>> work) {
         this.whole = new ResourceFuture<>(calls, executor);
         this.executor = executor == null ? Runnable::run : executor;
         this.work = work;
+        this.open = open;
     }
 
     CompletableFuture<T> after(
@@ -73,11 +77,29 @@ final class WorkUnderLease<T> {
     }
 
     private void run(final Lease lease) {
+        open.enter();
         try {
-            Objects.requireNonNull(work.apply(lease), "the work has returned null: return a future of its end")
-                    .whenComplete((result, error) -> lease.releaseThen(() -> LeaseRequest.end(whole, result, error)));
+            Objects.requireNonNull(begin(lease), "the work has returned null: return a future of its end")
+                    .whenComplete((result, error) -> end(lease, () -> LeaseRequest.end(whole, result, error)));
         } catch (final Throwable error) {
-            lease.releaseThen(() -> whole.reject(error));
+            end(lease, () -> whole.reject(error));
         }
+    }
+
+    private CompletionStage<T> begin(final Lease lease) {
+        open.beginOnThread();
+        try {
+            return work.apply(lease);
+        } finally {
+            open.endOnThread();
+        }
+    }
+
+    private void end(final Lease lease, final Runnable tell) {
+        lease.releaseThen(() -> {
+            // First, since a stage behind the end may close the client.
+            open.leave();
+            tell.run();
+        });
     }
 }

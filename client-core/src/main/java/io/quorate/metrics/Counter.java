@@ -146,5 +146,23 @@ public enum Counter {
      *
      * @since 0.8.0
      */
-    NOT_SENT
+    NOT_SENT,
+    /**
+     * Calls that a rate limiter allowed by its count.
+     *
+     * @since 0.8.0
+     */
+    LIMITER_ALLOWED,
+    /**
+     * Calls of a rate limiter that its fallback decided.
+     *
+     * @since 0.8.0
+     */
+    LIMITER_FALLBACKS,
+    /**
+     * Calls that a rate limiter refused by its count.
+     *
+     * @since 0.8.0
+     */
+    LIMITER_REFUSED
 }

@@ -31,7 +31,14 @@ public enum NodeFeature {
      *
      * @since 0.7.0
      */
-    CHANGE_FEED(16);
+    CHANGE_FEED(16),
+
+    /**
+     * A rate limiter has used it since its start, so its space matters sooner.
+     *
+     * @since 0.8.0
+     */
+    SERVES_LIMITERS(32);
 
     private final long bit;
 

@@ -3,6 +3,7 @@ package io.quorate.call.internal;
 import io.quorate.engine.internal.node.ReadObserver;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The gets of a {@link Batch} that other calls may wait for too. The batch claims a key just before it starts that, and never cancels a get.
  *

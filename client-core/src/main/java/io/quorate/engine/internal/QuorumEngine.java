@@ -55,6 +55,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,8 @@ public final class QuorumEngine implements Engine {
     private static final int MAX_CLOSE_POLLS = 1_000;
     private static final byte[] NO_BYTES = {};
     private static final long DRAIN_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final int LAST_CALLS_SHARE = 10;
+    private static final long LAST_CALLS_NS = EngineConfig.Timing.DEFAULT.requestTimeoutNs();
 
     private final Env env;
     private final Transport transport;
@@ -610,13 +613,20 @@ public final class QuorumEngine implements Engine {
 
     @Override
     public void close(final long drainNs) {
-        if (!running.compareAndSet(true, false)) {
+        if (!atomic.work().tryBeginClose()) {
             return;
         }
+        final long deadlineNs = env.nowNs() + drainNs;
+        if (atomic.work().hasOthers()) {
+            // Nothing tells the work's calls from others, so all go on. The last of them need time to end too.
+            atomic.endWaitsOutsideWork();
+            awaitWhile(atomic.work()::hasOthers, deadlineNs - Math.min(drainNs / LAST_CALLS_SHARE, LAST_CALLS_NS));
+        }
+        running.set(false);
         watches.close();
         batches.beginDrain();
         atomic.endWaits();
-        awaitIdle(drainNs);
+        awaitWhile(this::isBusy, deadlineNs);
         window.close();
         batches.close();
         // Wakes the callers that still wait for the start.
@@ -650,10 +660,13 @@ public final class QuorumEngine implements Engine {
         }
     }
 
-    /** Waits for a limited time until no operation is in progress. An interrupt ends the wait and stays set. */
-    private void awaitIdle(final long maxNs) {
-        final long deadlineNs = env.nowNs() + maxNs;
-        while ((!batches.isEmpty() || !atomic.haveWaitsEnded() || gate.operations() + shards.lingeringCount() > 0)
+    private boolean isBusy() {
+        return !batches.isEmpty() || !atomic.haveWaitsEnded() || gate.operations() + shards.lingeringCount() > 0;
+    }
+
+    /** An interrupt ends the wait and stays set. */
+    private void awaitWhile(final BooleanSupplier condition, final long deadlineNs) {
+        while (condition.getAsBoolean()
                 && deadlineNs - env.nowNs() > 0
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(this, DRAIN_POLL_NS);

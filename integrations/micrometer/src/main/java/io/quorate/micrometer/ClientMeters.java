@@ -123,6 +123,7 @@ final class ClientMeters {
         // The counters with a tag are those of operations and failures.
         return counter == Counter.RETRIES
                 || counter == Counter.NOT_SENT
+                || counter.name().startsWith("LIMITER_")
                 || tagsOf(counter).iterator().hasNext();
     }
 

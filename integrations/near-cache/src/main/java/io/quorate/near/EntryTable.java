@@ -13,6 +13,7 @@ import io.quorate.time.Env;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The entries of a near cache. Caffeine decides what stays, and each entry's copy whether it may be served. A name is a key as its caller has
  * given it: a string, or a buffer.
@@ -52,12 +53,14 @@ final class EntryTable<R> {
         this.feed = feeds.subscribe(prefix, options.staleness());
     }
 
-    @Nullable NearEntry<R> find(final Object name) {
+    @Nullable
+    NearEntry<R> find(final Object name) {
         return entries.getIfPresent(name);
     }
 
     /** Unlike {@link #find}, it is no use of the key. */
-    @Nullable NearEntry<R> peek(final Object name) {
+    @Nullable
+    NearEntry<R> peek(final Object name) {
         return entries.policy().getIfPresentQuietly(name);
     }
 

@@ -7,6 +7,7 @@ import io.quorate.error.OverloadedException;
 import io.quorate.time.Env;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+
 /**
  * One caller's need for the present state of a key. It starts a get, or shares a running one.
  *
@@ -36,7 +37,8 @@ final class KeyLoad<R> {
         this.key = key;
     }
 
-    static <R> KeyLoad<R> replacing(final NearEntry<R> served, final EntryTable<R> table, final Env env, final Object name) {
+    static <R> KeyLoad<R> replacing(
+            final NearEntry<R> served, final EntryTable<R> table, final Env env, final Object name) {
         final KeyLoad<R> load = new KeyLoad<>(table, env, name, served.key);
         load.served = served;
         return load;
@@ -48,8 +50,8 @@ final class KeyLoad<R> {
                 served == null ? table.claim(name, key) : new EntryTable.Claim<>(table.newEntry(key), true);
         claim = next;
         if (served != null) {
-next.entry().copy.follow(served.copy);
-}
+            next.entry().copy.follow(served.copy);
+        }
         if (!next.isNew()) {
             hasJoined = true;
             claimedNs = env.nowNs();
@@ -83,7 +85,9 @@ next.entry().copy.follow(served.copy);
             } else {
                 // The shared get began before the value's expiry, and this call after it. The next get begins later.
                 entry().copy.drop();
-                start(null, Math.max(1, claimedNs + timeoutNs - env.nowNs())).entry().onEnd(isBlocked, task);
+                start(null, Math.max(1, claimedNs + timeoutNs - env.nowNs()))
+                        .entry()
+                        .onEnd(isBlocked, task);
             }
         });
     }

@@ -14,6 +14,7 @@ import io.quorate.quorum.internal.atomic.Changes;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+
 /** Runs loads as one batch of the client. Its result says whether any get has succeeded. */
 final class LoadBatch<R> implements BatchEntries<Reading, Boolean>, SharedGets {
     private static final byte[] NO_VALUE = {};
@@ -30,14 +31,18 @@ final class LoadBatch<R> implements BatchEntries<Reading, Boolean>, SharedGets {
     }
 
     /** It has not started. No user code may depend on it directly, since it can end amid the gets of other calls. */
-    static <R> Batch<Reading, Boolean> of(final Calls calls, final LocalCopies.Options options, final List<KeyLoad<R>> loads) {
+    static <R> Batch<Reading, Boolean> of(
+            final Calls calls, final LocalCopies.Options options, final List<KeyLoad<R>> loads) {
         final LoadBatch<R> entries = new LoadBatch<>(loads, options.timeoutNs());
         final BatchTimeout timeout = new BatchTimeout(options.timeoutNs(), BatchTimeout.Scope.EACH_KEY);
         if (!options.isAtomic()) {
             return new PlainBatch<>(calls, options.kind(), entries, Reading::of, timeout, null);
         }
         final AtomicBatch.Action<Reading> get = new AtomicBatch.Action<>(
-                options.kind(), AtomicBatch.Content.NONE, value -> Changes.GET, verdict -> Reading.of(verdict, calls.env()));
+                options.kind(),
+                AtomicBatch.Content.NONE,
+                value -> Changes.GET,
+                verdict -> Reading.of(verdict, calls.env()));
         return new AtomicBatch<>(calls, get, entries, timeout, null);
     }
 

@@ -1,16 +1,12 @@
 package io.quorate.near;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.quorate.KeyResult;
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.Replication;
 import io.quorate.engine.internal.atomic.AtomicEngine;
-import io.quorate.engine.internal.feed.Feed;
-import io.quorate.engine.internal.feed.Feeds;
-import io.quorate.engine.internal.local.CopyReads;
+import io.quorate.engine.internal.feed.Staleness;
 import io.quorate.engine.internal.local.KeyState;
 import io.quorate.engine.internal.ring.QuorumRules;
 import io.quorate.engine.internal.slot.WaitingCaller;
@@ -18,7 +14,6 @@ import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
-import io.quorate.engine.internal.feed.Staleness;
 import io.quorate.time.Env;
 import io.quorate.validation.KeyText;
 import java.nio.ByteBuffer;
@@ -27,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,10 +47,10 @@ final class LocalCopies<R> {
             long timeoutNs,
             boolean sharesResults) {
 
-OperationKind kind() {
-return isAtomic ? OperationKind.ATOMIC_GET : OperationKind.GET;
-}
-}
+        OperationKind kind() {
+            return isAtomic ? OperationKind.ATOMIC_GET : OperationKind.GET;
+        }
+    }
 
     private final Calls calls;
     private final Options options;
@@ -99,7 +93,8 @@ return isAtomic ? OperationKind.ATOMIC_GET : OperationKind.GET;
         return hit == null ? awaitMiss(key) : resultOf(hit);
     }
 
-    @Nullable NearEntry<R> hitOf(final Object key) {
+    @Nullable
+    NearEntry<R> hitOf(final Object key) {
         final NearEntry<R> entry = table.find(key);
         final long nowNs = env.nowNs();
         if (entry == null || entry.state() == null || !table.isFresh(entry, nowNs)) {
@@ -130,7 +125,8 @@ return isAtomic ? OperationKind.ATOMIC_GET : OperationKind.GET;
 
     private KeyLoad<R> awaitLoad(final Supplier<KeyLoad<R>> onceAdmitted, final long timeoutNs) {
         final WaitingCaller caller = new WaitingCaller();
-        final KeyLoad<R> load = calls.gate().retry(caller, 0, timeoutNs, leftNs -> onceAdmitted.get().start(caller, leftNs));
+        final KeyLoad<R> load = calls.gate()
+                .retry(caller, 0, timeoutNs, leftNs -> onceAdmitted.get().start(caller, leftNs));
         final ManagedFuture<KeyLoad<R>> ended = newFuture(() -> {});
         load.onEnd(true, timeoutNs, () -> ended.resolve(load));
         return blocking.await(ended, timeoutNs, OPERATION);
@@ -158,7 +154,9 @@ return isAtomic ? OperationKind.ATOMIC_GET : OperationKind.GET;
         for (int round = 1; !open.isEmpty(); round++) {
             blocking.await(LoadBatch.of(calls, options, open).startBlocking(), options.timeoutNs(), OPERATION);
             checkQuorumsOfLoads();
-            open = round == MAX_ROUNDS ? List.of() : open.stream().filter(KeyLoad::tryReset).toList();
+            open = round == MAX_ROUNDS
+                    ? List.of()
+                    : open.stream().filter(KeyLoad::tryReset).toList();
         }
         return all.results();
     }
@@ -231,8 +229,7 @@ return isAtomic ? OperationKind.ATOMIC_GET : OperationKind.GET;
     R resultOf(final NearEntry<R> entry) {
         R result = entry.shared;
         if (result == null) {
-            result = reader.apply(
-                    entry.key, Objects.requireNonNull(entry.state()));
+            result = reader.apply(entry.key, Objects.requireNonNull(entry.state()));
             if (options.sharesResults()) {
                 entry.shared = result;
             }

@@ -1,19 +1,12 @@
 package io.quorate.near;
 
 import io.quorate.KeyResult;
-import io.quorate.call.internal.ManagedFuture;
-import io.quorate.error.NoNodesException;
-import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** The keys of one {@code getAll}: its hits, and a load for each miss. */

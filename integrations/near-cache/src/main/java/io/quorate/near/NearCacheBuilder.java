@@ -5,8 +5,8 @@ import io.quorate.Codec;
 import io.quorate.GetResult;
 import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.Values;
-import io.quorate.engine.internal.local.KeyState;
 import io.quorate.engine.internal.feed.Staleness;
+import io.quorate.engine.internal.local.KeyState;
 import io.quorate.validation.OptionChecks;
 import java.time.Duration;
 import java.util.Objects;
@@ -164,7 +164,13 @@ public final class NearCacheBuilder {
     private <R> LocalCopies<R> copies(
             final boolean isAtomic, final String impliedPrefix, final BiFunction<byte[], KeyState, R> reader) {
         final LocalCopies.Options options = new LocalCopies.Options(
-                prefix, impliedPrefix, isAtomic, new Staleness(maxStaleness.toNanos(), refreshesAhead), maxBytes, timeoutNs, sharesResults);
+                prefix,
+                impliedPrefix,
+                isAtomic,
+                new Staleness(maxStaleness.toNanos(), refreshesAhead),
+                maxBytes,
+                timeoutNs,
+                sharesResults);
         return new LocalCopies<>(calls, options, reader);
     }
 }

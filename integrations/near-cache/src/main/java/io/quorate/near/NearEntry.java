@@ -80,9 +80,9 @@ final class NearEntry<R> {
     /** Takes one of the two, unless it has ended. Returns the waiters. */
     synchronized Waiters end(final @Nullable KeyState found, final @Nullable Throwable cause) {
         final Waiters all = waiters;
-if (all == null) {
-return new Waiters(List.of(), List.of());
-}
+        if (all == null) {
+            return new Waiters(List.of(), List.of());
+        }
         state = found;
         error = cause;
         waiters = null;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Reads copies that are in use in the background, one small batch at a time. It may forget any key, since later hits ask once more.
  *
@@ -113,7 +114,8 @@ final class Refresher<R> {
         final long pauseNs = Math.max(GATHERING_NS, loads.size() * turn.pausePerKeyNs());
         final var unused = LoadBatch.of(calls, options, loads)
                 .start()
-                .whenComplete((hasSucceeded, fault) -> continueAfter(fault == null && hasSucceeded ? pauseNs : AFTER_FAILURE_NS));
+                .whenComplete((hasSucceeded, fault) ->
+                        continueAfter(fault == null && hasSucceeded ? pauseNs : AFTER_FAILURE_NS));
     }
 
     /** A miss may have replaced the entry, or will. */

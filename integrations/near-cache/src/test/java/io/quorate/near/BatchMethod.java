@@ -48,10 +48,13 @@ record BatchMethod(String owner, Function<QuorateClient, Object> view, Method me
                         of(
                                 AsyncAtomicMap.class,
                                 client -> client.atomic().async().map("m", Codec.TEXT)),
-of(NearView.class, client -> near(client).build()),
-of(AsyncNearView.class, client -> near(client).build().async()),
-of("AtomicNearView", NearView.class, client -> near(client).buildAtomic()),
-of("AsyncAtomicNearView", AsyncNearView.class, client -> near(client).buildAtomic().async()))
+                        of(NearView.class, client -> near(client).build()),
+                        of(AsyncNearView.class, client -> near(client).build().async()),
+                        of("AtomicNearView", NearView.class, client -> near(client)
+                                .buildAtomic()),
+                        of("AsyncAtomicNearView", AsyncNearView.class, client -> near(client)
+                                .buildAtomic()
+                                .async()))
                 .flatMap(methods -> methods);
     }
 
@@ -59,7 +62,8 @@ of("AsyncAtomicNearView", AsyncNearView.class, client -> near(client).buildAtomi
         return of(type.getSimpleName(), type, view);
     }
 
-    private static Stream<BatchMethod> of(final String owner, final Class<?> type, final Function<QuorateClient, Object> view) {
+    private static Stream<BatchMethod> of(
+            final String owner, final Class<?> type, final Function<QuorateClient, Object> view) {
         return Stream.of(type.getMethods())
                 .filter(method -> method.getName().contains("All") && method.getParameterCount() > 0)
                 .sorted(Comparator.comparing(Method::toString))

@@ -577,7 +577,8 @@ class NearCacheTest {
                 .toList()
                 .forEach(CompletableFuture::join);
 
-        assertEquals(2_000, small.metrics().value(Counter.GETS) + small.metrics().value(Counter.ATOMIC_GETS));
+        assertEquals(
+                2_000, small.metrics().value(Counter.GETS) + small.metrics().value(Counter.ATOMIC_GETS));
     }
 
     private QuorateClient connect(final QuorateClientBuilder builder) {

@@ -218,7 +218,7 @@ class StarterTest {
     void shouldPublishFewSeriesWhenNoMoreAreAskedFor() {
         embedded.run(context -> {
             final List<String> series = seriesOf(context);
-            assertEquals(71, series.size(), series.toString());
+            assertEquals(74, series.size(), series.toString());
             assertTrue(series.contains("quorate_client_operations_total{operation=\"put\"} 1.0"), series.toString());
         });
         embedded.withPropertyValues("quorate.metrics=all")

@@ -72,11 +72,11 @@ record CacheSettings(
     private static QuorateCacheConfiguration withLocalHits(
             final String path, final QuorateCacheProperties.OneCache own, final QuorateCacheConfiguration base) {
         final boolean needsLocalHits = own.maxStaleness() != null || Boolean.TRUE.equals(own.refreshAhead());
-if (needsLocalHits && own.localSize() == null && base.local() == null) {
-final String setting = own.maxStaleness() == null ? "refresh-ahead=true" : "max-staleness=" + own.maxStaleness();
-            throw new IllegalArgumentException(
-                    path + setting + " applies only to local hits: set " + path
-                            + "local-size to a size such as 32MB, or to 0 for none");
+        if (needsLocalHits && own.localSize() == null && base.local() == null) {
+            final String setting =
+                    own.maxStaleness() == null ? "refresh-ahead=true" : "max-staleness=" + own.maxStaleness();
+            throw new IllegalArgumentException(path + setting + " applies only to local hits: set " + path
+                    + "local-size to a size such as 32MB, or to 0 for none");
         }
         final LocalLimits ofCode = Objects.requireNonNullElse(
                 base.local(), new LocalLimits(DataSize.ofBytes(0), CacheLimits.DEFAULT_STALENESS, false));
@@ -84,10 +84,11 @@ final String setting = own.maxStaleness() == null ? "refresh-ahead=true" : "max-
         final Duration staleness = CacheLimits.staleness(
                 path + "max-staleness", Objects.requireNonNullElse(own.maxStaleness(), ofCode.maxStaleness()));
         if (size.toBytes() == 0) {
-return base.disableLocalHits();
-}
-final QuorateCacheConfiguration local = base.enableLocalHits(CacheLimits.localSize(path + "local-size", size), staleness);
-return Objects.requireNonNullElse(own.refreshAhead(), ofCode.refreshesAhead()) ? local.refreshAhead() : local;
+            return base.disableLocalHits();
+        }
+        final QuorateCacheConfiguration local =
+                base.enableLocalHits(CacheLimits.localSize(path + "local-size", size), staleness);
+        return Objects.requireNonNullElse(own.refreshAhead(), ofCode.refreshesAhead()) ? local.refreshAhead() : local;
     }
 
     private static boolean isOn(final @Nullable Boolean own, final Binder binder, final String name) {

@@ -1,15 +1,11 @@
 package io.quorate.cache;
 
 import io.quorate.AtomicValue;
-import io.quorate.KeyResult;
 import io.quorate.QuorateClient;
 import io.quorate.near.NearCache;
 import io.quorate.near.NearCacheBuilder;
 import io.quorate.near.NearView;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** Local copies of a cache's entries and generation. No other class touches the near cache, which is optional. */
 final class LocalEntries {
@@ -23,7 +19,7 @@ final class LocalEntries {
                 .maxBytes(limits.size().toBytes())
                 .maxStaleness(limits.maxStaleness())
                 .shareResults();
-this.copies = (limits.refreshesAhead() ? near.refreshAhead() : near).buildAtomic();
+        this.copies = (limits.refreshesAhead() ? near.refreshAhead() : near).buildAtomic();
         this.generationName = generationName;
     }
 

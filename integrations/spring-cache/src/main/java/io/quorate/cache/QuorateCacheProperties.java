@@ -84,7 +84,8 @@ public record QuorateCacheProperties(
     public record OneCache(
             @Nullable Duration timeToLive,
             @Nullable DataSize localSize,
-            @Nullable Duration maxStaleness, @Nullable Boolean refreshAhead) {
+            @Nullable Duration maxStaleness,
+            @Nullable Boolean refreshAhead) {
         /**
          * Takes all settings.
          *
@@ -101,7 +102,10 @@ public record QuorateCacheProperties(
          * @param maxStaleness the time within which changes reach local hits
          * @since 0.7.0
          */
-        public OneCache(final @Nullable Duration timeToLive, final @Nullable DataSize localSize, final @Nullable Duration maxStaleness) {
+        public OneCache(
+                final @Nullable Duration timeToLive,
+                final @Nullable DataSize localSize,
+                final @Nullable Duration maxStaleness) {
             this(timeToLive, localSize, maxStaleness, null);
         }
 

@@ -89,7 +89,7 @@ class CacheConfigurationTest {
                 "caches.a.ttl=1s",
                 "caches.a.local-size=1000",
                 "caches.a.max-staleness=1s",
-"caches.a.refresh-ahead=true",
+                "caches.a.refresh-ahead=true",
                 "max-load-wait=0",
                 "transaction-aware=true",
                 "allowed-classes=a=b"

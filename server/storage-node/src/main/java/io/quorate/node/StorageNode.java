@@ -68,6 +68,8 @@ public final class StorageNode implements AutoCloseable {
     private volatile @Nullable String whyNoAtomicKeys;
     private volatile boolean takesShortSets = true;
 
+    private volatile boolean servesLimiters;
+
     /** True by default: without a {@link StoreSync}, no node of an older release can copy this node's atomic records. */
     private volatile boolean hasClusterAtomicKeys = true;
     /**
@@ -157,12 +159,16 @@ public final class StorageNode implements AutoCloseable {
     private long features() {
         return NodeFeature.CACHE_WRITES.bit()
                 | NodeFeature.LIMITER_WRITES.bit()
+                | (servesLimiters ? NodeFeature.SERVES_LIMITERS.bit() : 0)
                 | (held.isOn() ? NodeFeature.TURNS.bit() | NodeFeature.CHANGE_FEED.bit() : 0)
                 | (takesShortSets ? NodeFeature.SHORT_SETS.bit() : 0);
     }
 
     private void serveWithinShare(final ReplicaRequest request, final NodeReply reply) {
         final SpaceShare share = SpaceShare.of(request.flags());
+        if (share == SpaceShare.LIMITER && !servesLimiters) {
+            servesLimiters = true;
+        }
         final AtomicExchange exchange =
                 new AtomicExchange(engine, store.ballots(), store.due(), contested, request, reply);
         if (share == null || share.hasSpace(engine.usedBytes(), engine.allowedBytes())) {
@@ -518,6 +524,11 @@ public final class StorageNode implements AutoCloseable {
                         null,
                         "Tombstones, the promises of atomic keys included; NaN if unknown.",
                         () -> SpaceFigures.orNaN(space().deadCount())),
+                NodeMeter.gauge(
+                        "quorate.node.rate.limits",
+                        null,
+                        "1 if a rate limiter has used the node since its start, else 0.",
+                        () -> servesLimiters ? 1 : 0),
                 NodeMeter.gauge(
                         "quorate.node.purge.blocked",
                         null,

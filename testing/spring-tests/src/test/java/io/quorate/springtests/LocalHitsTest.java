@@ -2,6 +2,7 @@ package io.quorate.springtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -23,11 +24,14 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
+
 /** Near caches in and beside Spring's cache. */
 class LocalHitsTest {
     private final EmbeddedCluster cluster = EmbeddedCluster.start(3);
-    private final QuorateClient client = cluster.clientBuilder().requestTimeout(Duration.ofMinutes(1)).connect();
-    private final QuorateClient other = cluster.clientBuilder().requestTimeout(Duration.ofMinutes(1)).connect();
+    private final QuorateClient client =
+            cluster.clientBuilder().requestTimeout(Duration.ofMinutes(1)).connect();
+    private final QuorateClient other =
+            cluster.clientBuilder().requestTimeout(Duration.ofMinutes(1)).connect();
 
     @AfterEach
     void stop() {
@@ -57,15 +61,21 @@ class LocalHitsTest {
     /** Prometheus drops a meter whose tag keys differ from those of the first with its name. */
     @Test
     void shouldHaveSpringsTagKeysWhenMetricsAreBoundAsTheManualSays() throws IOException {
-        assertTrue(Files.readString(Path.of("../../docs/near-cache.md")).contains("Tags.of(\"name\", \"prices\", \"cache.manager\", \"near\")"));
+        assertTrue(Files.readString(Path.of("../../docs/near-cache.md"))
+                .contains("Tags.of(\"name\", \"prices\", \"cache.manager\", \"near\")"));
         final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
-        new NearCacheMetrics(NearCache.builder(client, "p/").build(), "prices", Tags.of("name", "prices", "cache.manager", "near"))
+        new NearCacheMetrics(
+                        NearCache.builder(client, "p/").build(),
+                        "prices",
+                        Tags.of("name", "prices", "cache.manager", "near"))
                 .bindTo(registry);
 
         assertEquals(
                 List.of("cache", "cache.manager", "name"),
-                registry.get("cache.puts").meter().getId().getTags().stream().map(Tag::getKey).toList());
+                registry.get("cache.puts").meter().getId().getTags().stream()
+                        .map(Tag::getKey)
+                        .toList());
     }
 
     private void awaitFeedAnswers() {
@@ -80,7 +90,15 @@ class LocalHitsTest {
                 .getPropertySources()
                 .addFirst(new MapPropertySource(
                         "test",
-                        Map.of("spring.cache.quorate.key-prefix", "shop:", path + "local-size", "1MB", path + "max-staleness", "1h", path + "refresh-ahead", "true")));
+                        Map.of(
+                                "spring.cache.quorate.key-prefix",
+                                "shop:",
+                                path + "local-size",
+                                "1MB",
+                                path + "max-staleness",
+                                "1h",
+                                path + "refresh-ahead",
+                                "true")));
         context.getBeanFactory().registerSingleton("client", of);
         context.register(CachedMethodsTest.Application.class);
         context.refresh();

@@ -18,12 +18,16 @@ import io.quorate.error.ClientClosedException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.ValidationException;
+import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Counter;
 import io.quorate.testkit.FakeEnv;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -38,6 +42,7 @@ final class RateLimiterTest {
 
     private final EmbeddedCluster cluster =
             EmbeddedCluster.builder().storeLimits(1_000_000, 32 << 20).start();
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
     private final QuorateClient client = connect();
     private final RateLimiter limiter = client.atomic().rateLimiter("calls", 10, HOUR);
 
@@ -93,13 +98,13 @@ final class RateLimiterTest {
     @Test
     void shouldTakeNothingAheadWhenBlocksAreOff() {
         final RateLimiter large = client.atomic().rateLimiter("large", Long.MAX_VALUE, HOUR);
-        for (int call = 0; call < 100; call++) {
+        for (int call = 0; call < 1_500; call++) {
             assertTrue(large.tryAcquire("with").allowed());
             assertTrue(large.withoutBlocks().tryAcquire("without").allowed());
         }
 
-        assertTrue(client.atomic().get("large/3600000ms/with").number() > 100);
-        assertEquals(100, client.atomic().get("large/3600000ms/without").number());
+        assertTrue(client.atomic().get("large/3600000ms/with").number() > 1_500);
+        assertEquals(1_500, client.atomic().get("large/3600000ms/without").number());
     }
 
     @Test
@@ -144,6 +149,13 @@ final class RateLimiterTest {
                         .tryAcquire("ada")
                         .retryAfterSeconds());
         assertFalse(open.tryAcquire("flood").allowed());
+        assertNotNull(open.peek("flood").failure());
+        assertThrows(QuorateException.class, () -> open.reset("flood"));
+        assertEquals(
+                List.of(1L, 1L, 3L),
+                Stream.of(Counter.LIMITER_ALLOWED, Counter.LIMITER_REFUSED, Counter.LIMITER_FALLBACKS)
+                        .map(client.metrics()::value)
+                        .toList());
     }
 
     @Test
@@ -153,6 +165,7 @@ final class RateLimiterTest {
         open.tryAcquire("ada", 10);
 
         assertThrows(ValidationException.class, () -> open.tryAcquire("text"));
+        assertThrows(ValidationException.class, () -> open.peek("text"));
         assertThrows(ValidationException.class, () -> open.tryAcquire("k".repeat(100_000)));
         assertThrows(IllegalArgumentException.class, () -> open.tryAcquire("ada", 0));
         assertThrows(IllegalArgumentException.class, () -> open.tryAcquire("ada", 11));
@@ -207,7 +220,71 @@ final class RateLimiterTest {
                 < 700);
     }
 
+    @Test
+    void shouldLetAUserInAtOnceWhenAnyLimiterOfItsClientResetsTheWindow() {
+        limiter.tryAcquire("ada", 10);
+        limiter.tryAcquire("bob", 10);
+
+        assertTrue(client.atomic().rateLimiter("calls", 3, HOUR).withoutBlocks().reset("ada"));
+
+        assertFalse(limiter.async().reset("ada").join());
+        assertEquals(9, limiter.tryAcquire("ada").remaining());
+        assertFalse(limiter.tryAcquire("bob").allowed());
+    }
+
+    @Test
+    void shouldTakeNothingAndSeeAResetAtOnceWhenItPeeks() {
+        assertEquals(new RateLimitResult(true, 10, 10, Duration.ZERO, null), limiter.peek("ada"));
+        limiter.tryAcquire("ada", 9);
+        assertEquals(1, limiter.async().peek("ada").join().remaining());
+        assertTrue(limiter.tryAcquire("ada").allowed());
+        try (QuorateClient other = connect()) {
+            final RateLimiter support = other.atomic().rateLimiter("calls", 10, HOUR);
+            assertEquals(3_600, (int) support.peek("ada").retryAfterSeconds(), 60);
+            support.reset("ada");
+        }
+
+        assertTrue(limiter.peek("ada").allowed());
+        assertTrue(limiter.tryAcquire("ada").allowed());
+    }
+
+    @Test
+    void shouldLimitEachMonthWithoutAWarningWhenTheMonthIsInTheKey() {
+        for (final YearMonth month : List.of(YearMonth.of(2030, 1), YearMonth.of(2030, 2))) {
+            final RateLimiter quota = client.atomic().rateLimiter("calls", 20, Duration.ofDays(32));
+            assertEquals(
+                    20,
+                    IntStream.range(0, 30)
+                            .filter(call -> quota.tryAcquire(month + "/ada").allowed())
+                            .count());
+        }
+
+        assertEquals(List.of(), warnings);
+    }
+
+    @Test
+    void shouldWarnOnceWhenAWindowChangesOrHasAnExpiry() {
+        for (int call = 0; call < 20; call++) {
+            client.atomic().rateLimiter("shrinking", 10, Duration.ofDays(9).minusSeconds(call));
+            client.atomic().withExpiry(Instant.parse("2100-01-01T00:00:00Z")).rateLimiter("dated", 10, HOUR);
+        }
+
+        assertEquals(2, warnings.size(), warnings::toString);
+        assertTrue(
+                warnings.get(0).contains("ignores withExpiry")
+                        && warnings.get(1).contains("limits nothing"),
+                warnings::toString);
+    }
+
     private QuorateClient connect() {
-        return cluster.clientBuilder().requestTimeout(Duration.ofSeconds(30)).connect();
+        return cluster.clientBuilder()
+                .requestTimeout(Duration.ofSeconds(30))
+                .listener(new ClientListener() {
+                    @Override
+                    public void onConfigurationWarning(final String warning) {
+                        warnings.add(warning);
+                    }
+                })
+                .connect();
     }
 }

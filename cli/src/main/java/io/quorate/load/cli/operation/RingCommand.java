@@ -1,9 +1,11 @@
 package io.quorate.load.cli.operation;
 
 import io.quorate.QuorateClient;
+import io.quorate.call.internal.ClientAccess;
 import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.RingHealth;
+import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.error.ConnectionFailedException;
 import io.quorate.internal.files.BuildCommit;
 import io.quorate.internal.files.ReleaseNumber;
@@ -166,6 +168,11 @@ public final class RingCommand implements Callable<Integer> {
             printBuilds(out, members);
         }
         printZones(out, TargetCluster.of(client).ring());
+        ClientAccess.callsOf(client)
+                .engine()
+                .part(RingManager.class)
+                .limiterWarnings()
+                .forEach((name, warning) -> out.println("limits   " + name + "  " + warning));
     }
 
     private static void printZones(final PrintWriter out, final RingSnapshot ring) {

@@ -1,18 +1,22 @@
 package io.quorate.load.cli.operation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.QuorateClient;
 import io.quorate.engine.NodeStatus;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.metrics.LatencySnapshot;
 import io.quorate.ring.NodeSpace;
 import io.quorate.testkit.ForwardingEngine;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.version.Version;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +75,37 @@ class RingSpaceTest {
                         "space    b:1  unknown",
                         "purge    a:1  blocked: b:1 does not answer"),
                 out.toString().lines().toList());
+    }
+
+    @Test
+    void shouldWarnFromSeventyPercentWhenRateLimitersUseTheNodes() throws IOException {
+        try (TestNodes nodes = TestNodes.faulty(3, engine -> new ForwardingEngine(engine) {
+            @Override
+            public long usedBytes() {
+                return 70 << 20;
+            }
+
+            @Override
+            public long allowedBytes() {
+                return 100 << 20;
+            }
+        })) {
+            final String url = "quorate://" + nodes.target() + "?timeout=60s&dial-timeout=60s";
+            try (QuorateClient client =
+                    QuorateClient.connect(url + "&ring-refresh-interval=100ms&ring-refresh-gap=50ms")) {
+                assertNull(client.ringHealth().warning());
+                assertTrue(client.atomic()
+                        .rateLimiter("logins", 5, Duration.ofHours(1))
+                        .tryAcquire("ada")
+                        .allowed());
+                Poll.until("it warns", () -> String.valueOf(client.ringHealth().warning())
+                        .contains("rate limits from 75%"));
+            }
+
+            final Cli.Result ring = Cli.run("ring", "--target=" + url);
+
+            assertTrue(ring.exitCode() == 0 && ring.out().contains("\nlimits   "), ring::toString);
+        }
     }
 
     private static NodeStatus status(final String name, final @Nullable NodeSpace space) {

@@ -1,7 +1,7 @@
 package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.feed.Feeds;
-import io.quorate.engine.internal.limit.Allowances;
+import io.quorate.engine.internal.limit.Limiters;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
 import io.quorate.engine.internal.operation.OperationAccounting;
@@ -51,7 +51,9 @@ public final class AtomicEngine {
     private final Feeds feeds;
     private final Overload overload;
     private final KeyDrivers drivers;
-    private final AtomicReference<@Nullable Allowances> allowances = new AtomicReference<>();
+    private final AtomicReference<@Nullable Limiters> limiters = new AtomicReference<>();
+
+    private final OpenWork work = new OpenWork();
 
     /** {@code onTimeout} is told the timeout of each operation. */
     public AtomicEngine(
@@ -98,11 +100,11 @@ public final class AtomicEngine {
     }
 
     /** What the client's rate limiters know. It is made for the first one. */
-    public Allowances allowances() {
-        if (allowances.get() == null) {
-            allowances.compareAndSet(null, new Allowances(env));
+    public Limiters limiters() {
+        if (limiters.get() == null) {
+            limiters.compareAndSet(null, new Limiters(env));
         }
-        return Objects.requireNonNull(allowances.get());
+        return Objects.requireNonNull(limiters.get());
     }
 
     /** The limit of the rounds under way. */
@@ -167,13 +169,20 @@ public final class AtomicEngine {
         final byte[] longest = detailed.encode(env.wallMs(), Long.MAX_VALUE);
         final boolean fits = longest.length <= LeaseValue.MAX_BYTES && invalid(longest) == null;
         final LeaseValue value = fits ? detailed : new LeaseValue(id, request.text(), false);
-        final QuorateException refusal = refusalOf(key, fits ? longest : value.encode(0, Long.MAX_VALUE), null);
+        final QuorateException refusal = work.refusesWaits()
+                ? AtomicErrors.closed()
+                : refusalOf(key, fits ? longest : value.encode(0, Long.MAX_VALUE), null);
         if (refusal != null) {
             accounting.refused(OperationKind.ATOMIC_GET.code(), refusal, null);
             throw refusal;
         }
         return new LeaseWaiter(
-                new LeaseCalls(this, drivers, request.timeoutNs()), drivers.waiters, key, value, request);
+                new LeaseCalls(this, drivers, request.timeoutNs()),
+                drivers.waiters,
+                key,
+                value,
+                request,
+                work.isOnThread());
     }
 
     private AtomicCall begin(
@@ -272,6 +281,15 @@ public final class AtomicEngine {
     /** Whether this thread is at work for atomic keys, and so must not wait for one. */
     public boolean isCurrentThread() {
         return worker().isMine();
+    }
+
+    public OpenWork work() {
+        return work;
+    }
+
+    /** As {@link #endWaits}, but for the waits of work under another lease. */
+    public void endWaitsOutsideWork() {
+        drivers.mailbox.postAsCaller(this, drivers.waiters::closeOutsideWork);
     }
 
     /** Fails all waits for leases, which then leave their queues. */

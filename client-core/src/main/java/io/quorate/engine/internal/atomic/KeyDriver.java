@@ -38,7 +38,8 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     long timeoutNs;
 
     /** Null unless it runs the get of a local copy. */
-    @Nullable ReadObserver observer;
+    @Nullable
+    ReadObserver observer;
 
     private Timers.@Nullable Timer timer;
 

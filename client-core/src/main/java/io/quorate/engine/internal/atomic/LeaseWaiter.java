@@ -71,6 +71,9 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
     /** Behind so many others, a waiter does not read the queue at every handover. */
     private static final int FAR_BACK = 4;
 
+    /** Whether work under another lease has begun this wait. */
+    final boolean isOfWork;
+
     private final LeaseCalls calls;
     private final LeaseWaiters siblings;
     private final Env env;
@@ -110,7 +113,9 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
             final LeaseWaiters siblings,
             final byte[] key,
             final LeaseValue value,
-            final Request request) {
+            final Request request,
+            final boolean isOfWork) {
+        this.isOfWork = isOfWork;
         this.calls = calls;
         this.env = calls.env();
         this.key = key;
@@ -146,6 +151,10 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
 
     private void begin() {
         siblings.add(this);
+        if (siblings.refuses(this)) {
+            fail(AtomicErrors.closed());
+            return;
+        }
         final LeaseWaiter leader = hasTimeToJoin() ? siblings.leadIfFirst(key, this) : null;
         if (leader != null && calls.isRunning()) {
             group = leader.group();

@@ -18,6 +18,7 @@ final class LeaseWaiters {
     /** By the name of the lease. */
     private final Map<byte[], LeaseWaiter> leaders = new TreeMap<>(Arrays::compare);
 
+    private boolean servesOnlyWork;
     private boolean isClosing;
     private volatile boolean haveLeft;
 
@@ -54,5 +55,14 @@ final class LeaseWaiters {
     /** Whether all have ended since {@link #close}. */
     boolean haveLeft() {
         return haveLeft;
+    }
+
+    void closeOutsideWork() {
+        servesOnlyWork = true;
+        open.toList().stream().filter(this::refuses).forEach(waiter -> waiter.fail(AtomicErrors.closed()));
+    }
+
+    boolean refuses(final LeaseWaiter waiter) {
+        return servesOnlyWork && !waiter.isOfWork;
     }
 }

@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -129,8 +128,9 @@ public final class Feed {
             return Refresh.URGENT;
         }
         final List<FeedSource> replicas = placed == null ? List.of() : sourcesOf(placed.ring(), key);
-        final List<FeedSource> renewed =
-                replicas.stream().filter(source -> source.lastGap > copy.checkedGap && !copy.hasWitness(source)).toList();
+        final List<FeedSource> renewed = replicas.stream()
+                .filter(source -> source.lastGap > copy.checkedGap && !copy.hasWitness(source))
+                .toList();
         if (renewed.isEmpty()) {
             copy.checkedGap = lastGap;
             return Refresh.NOT_NEEDED;
@@ -281,8 +281,8 @@ public final class Feed {
             }
         } else {
             noteReturn(source);
-source.span = new Span(question, reply);
-source.revision = 0;
+            source.span = new Span(question, reply);
+            source.revision = 0;
         }
         if (keys != null && FeedFields.revisionOf(reply) > source.revision) {
             keys.followersBetween(source.revision, FeedFields.revisionOf(reply))

@@ -3,6 +3,7 @@ package io.quorate.engine.internal.feed;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.internal.fields.FeedFields;
+
 /** A stretch of one store's feed without a gap, within one ring and roster. Once it is over, it only grows old. */
 final class Span {
     final long ringEpoch;

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.feed;
 
 import java.util.concurrent.TimeUnit;
+
 /**
  * How stale the copies of a feed may get.
  *

@@ -6,6 +6,7 @@ import io.quorate.version.Version;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The replicas that vouch for a {@link Copy}. A witness has answered its get with the returned version or an older one, however late, from the
  * store of a {@link Span} that had begun before the get.

@@ -4,6 +4,7 @@ import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
+import io.quorate.transport.AtomicStates;
 import io.quorate.version.Version;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class Allowance {
     private static final long NO_WINDOW = Long.MIN_VALUE;
 
+    /** After this time, a remembered refusal is checked, since somebody may have reset the window. */
+    private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(3);
+
     final WindowLimit limit;
     final String key;
 
@@ -27,6 +31,7 @@ public final class Allowance {
     volatile long usedNs;
 
     private final Env env;
+    private final SustainedUse sustained = new SustainedUse();
     private long window = NO_WINDOW;
     private Version version = Version.NONE;
     private long earliestEndNs;
@@ -35,6 +40,8 @@ public final class Allowance {
     // Both clocks from before the last answer, since a suspended machine stops one.
     private long askedNs;
     private long askedMs;
+
+    private volatile long checkNs;
 
     private long left;
     private long block;
@@ -62,7 +69,7 @@ public final class Allowance {
         }
         if (permits <= block && nowNs - earliestEndNs < 0) {
             block -= permits;
-            used += permits;
+            spend(permits);
             return decision(true, nowNs);
         }
         final long usable = nowNs - earliestEndNs < 0 ? block : 0;
@@ -82,6 +89,7 @@ public final class Allowance {
                 credit,
                 refills && block == 0 ? Math.max(used, usedBefore) : 0,
                 refills ? recentUse(nowNs) : 0,
+                sustained.expected(nowNs),
                 nowNs,
                 env.wallMs());
         refill = refills ? request : refill;
@@ -106,6 +114,9 @@ public final class Allowance {
                 return new PermitDecision(taken > 0, rest, 0, counter.expiresAtMs());
             }
             usedBefore = recentUse(nowNs);
+            if (usedBefore == 0) {
+                sustained.restart(request.askedNs());
+            }
             window = counter.expiresAtMs();
             version = counter.version();
             left = rest;
@@ -116,15 +127,69 @@ public final class Allowance {
         final long spent = taken > 0 ? request.permits() : 0;
         left = Math.min(left, rest);
         block += request.creditIn(verdict.before()) + taken - spent;
-        used += spent;
+        if (spent > 0) {
+            spend(spent);
+        }
         final PermitDecision fromBlock = taken > 0 ? null : tryLocally(request.permits());
         return fromBlock == null ? decision(taken > 0, nowNs) : fromBlock;
+    }
+
+    private void spend(final long permits) {
+        used += permits;
+        sustained.add(permits);
+    }
+
+    /** For the refusal that it has just given. */
+    boolean isCheckDue() {
+        return usedNs - checkNs >= 0;
+    }
+
+    void postponeCheck() {
+        checkNs = env.nowNs() + CHECK_NS;
+    }
+
+    /** {@link #onRead} needs this from before its get. */
+    public synchronized long knownWindow() {
+        return window;
+    }
+
+    /** Takes the counter that a get has found, and returns what a call for one permit would get. Throws if it is no number. */
+    public synchronized PermitDecision onRead(final long knownWindow, final Verdict read) {
+        final long nowNs = env.nowNs();
+        final Entry counter = read.after();
+        final long rest = Math.max(0, limit.permits() - PermitRequest.countOf(counter));
+        if (counter != null && counter.expiresAtMs() == window) {
+            // If that is too much, it costs one request, and no permit.
+            left = rest;
+            return decision(remaining(nowNs) > 0, nowNs);
+        }
+        if (window == knownWindow) {
+            forget();
+        }
+        if (counter == null || counter.expiresAtMs() == AtomicStates.NEVER) {
+            return new PermitDecision(rest > 0, rest, 0, NO_WINDOW);
+        }
+        final long leftMs = counter.expiresAtMs() - read.found().clocks().earliestMs(nowNs, env.wallMs());
+        return new PermitDecision(
+                rest > 0, rest, TimeUnit.MILLISECONDS.toNanos(Math.max(0, leftMs)), counter.expiresAtMs());
+    }
+
+    /** Its window is over. The next call asks the cluster. */
+    synchronized void forget() {
+        used = 0;
+        window = NO_WINDOW;
+        block = 0;
+    }
+
+    private long remaining(final long nowNs) {
+        return left + (nowNs - earliestEndNs < 0 ? block : 0);
     }
 
     private void noteEnd(final PermitRequest request, final Clocks clocks, final long nowNs) {
         final long ownMs = env.wallMs();
         earliestEndNs = nowNs + TimeUnit.MILLISECONDS.toNanos(window - clocks.latestMs(nowNs, ownMs));
         latestEndNs = nowNs + TimeUnit.MILLISECONDS.toNanos(window - clocks.earliestMs(nowNs, ownMs));
+        checkNs = nowNs + CHECK_NS;
         askedNs = request.askedNs();
         askedMs = request.askedMs();
     }
@@ -140,7 +205,6 @@ public final class Allowance {
     }
 
     private PermitDecision decision(final boolean isAllowed, final long nowNs) {
-        return new PermitDecision(
-                isAllowed, left + (nowNs - earliestEndNs < 0 ? block : 0), Math.max(0, latestEndNs - nowNs), window);
+        return new PermitDecision(isAllowed, remaining(nowNs), Math.max(0, latestEndNs - nowNs), window);
     }
 }

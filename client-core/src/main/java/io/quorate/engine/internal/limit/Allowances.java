@@ -37,10 +37,32 @@ public final class Allowances {
     }
 
     public Allowance of(final WindowLimit limit, final String key) {
-        final String kept = key.length() <= LONGEST_KEY ? key : digestOf(key);
-        final int first = (((int) hash.hashCharsToLong(kept) + limit.hashCode()) * SLOTS_PER_KEY) & (CAPACITY - 1);
+        final String kept = keptFormOf(key);
+        final int first = firstSlotOf(limit, kept);
         final Allowance found = find(first, limit, kept);
         return found == null ? add(first, limit, kept) : found;
+    }
+
+    /** After a reset: makes all limiters of this counter ask the cluster, whatever their limits. */
+    public void forget(final WindowLimit limit, final String key) {
+        final String kept = keptFormOf(key);
+        final int first = firstSlotOf(limit, kept);
+        for (int slot = first; slot < first + SLOTS_PER_KEY; slot++) {
+            final Allowance held = slots.get(slot);
+            if (held != null && held.key.equals(kept) && held.limit.sharesCountersWith(limit)) {
+                held.forget();
+            }
+        }
+    }
+
+    private static String keptFormOf(final String key) {
+        return key.length() <= LONGEST_KEY ? key : digestOf(key);
+    }
+
+    private int firstSlotOf(final WindowLimit limit, final String kept) {
+        final int ofCounter =
+                (int) hash.hashCharsToLong(kept) + limit.name().hashCode() + Long.hashCode(limit.windowMs());
+        return (ofCounter * SLOTS_PER_KEY) & (CAPACITY - 1);
     }
 
     private @Nullable Allowance find(final int first, final WindowLimit limit, final String key) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param credit what the call has got from the rest of a block; less than its permits
  * @param used the client's recent use, which sizes a block in that window; 0 for no block
  * @param usedIfLater the same for any later window
+ * @param expected see {@link SustainedUse#expected}
  * @param askedNs when it was made
  * @param askedMs the same by the wall clock
  */
@@ -26,6 +27,7 @@ public record PermitRequest(
         long credit,
         long used,
         long usedIfLater,
+        long expected,
         long askedNs,
         long askedMs)
         implements Change {
@@ -42,7 +44,7 @@ public record PermitRequest(
         final boolean hasTtl = present != null && present.expiresAtMs() != AtomicStates.NEVER;
         long after = before;
         if (needed <= limit.permits() - before) {
-            after += needed + limit.blockSize(isKnown(present) ? used : usedIfLater, before + needed);
+            after += needed + limit.blockSize(isKnown(present) ? used : usedIfLater, expected, before + needed);
         } else if (hasTtl) {
             return null;
         }

@@ -1,6 +1,5 @@
 package io.quorate.engine.internal.local;
 
-import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
@@ -11,14 +10,8 @@ import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.window.Progress;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Changes;
-import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
-import io.quorate.transport.AtomicStates;
-import io.quorate.version.Version;
-import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -63,13 +56,7 @@ public final class CopyReads {
             if (isAtomic) {
                 atomic.change(key, null, Changes.GET, timeoutNs, read);
             } else {
-                plain.get(
-                        OperationStart.Intent.NEW,
-                        key,
-                        0,
-                        key.length,
-                        timeoutNs,
-                        HANDLER, read);
+                plain.get(OperationStart.Intent.NEW, key, 0, key.length, timeoutNs, HANDLER, read);
             }
         } catch (final RuntimeException | Error fault) {
             read.fail(fault);

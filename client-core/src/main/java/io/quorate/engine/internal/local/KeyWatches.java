@@ -83,8 +83,8 @@ public final class KeyWatches {
                             + " watches: close some, or read the keys through a near cache",
                     ErrorDetails.PERMANENT);
         }
-        final KeyWatch watch =
-                watches.computeIfAbsent(new Subject(ByteBuffer.wrap(key), isAtomic, timeoutNs), first -> new KeyWatch(first, key));
+        final KeyWatch watch = watches.computeIfAbsent(
+                new Subject(ByteBuffer.wrap(key), isAtomic, timeoutNs), first -> new KeyWatch(first, key));
         watch.join(handler);
         handlerCount++;
         hasWatches = true;
@@ -222,7 +222,7 @@ public final class KeyWatches {
             copy = next;
             watches.remove(subject);
             watches.put(subject, this);
-served = List.copyOf(handlers);
+            served = List.copyOf(handlers);
             isRunning = true;
             runningCount++;
             notBeforeNs = env.nowNs() + PACE_NS;
@@ -278,7 +278,9 @@ served = List.copyOf(handlers);
 
         private List<CopyReads.Handler> takeServed(final @Nullable Throwable error) {
             synchronized (KeyWatches.this) {
-                final List<CopyReads.Handler> present = error != null ? List.copyOf(handlers) : served.stream().filter(handlers::contains).toList();
+                final List<CopyReads.Handler> present = error != null
+                        ? List.copyOf(handlers)
+                        : served.stream().filter(handlers::contains).toList();
                 served = List.of();
                 return present;
             }

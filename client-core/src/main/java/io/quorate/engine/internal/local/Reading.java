@@ -10,6 +10,7 @@ import io.quorate.transport.AtomicStates;
 import io.quorate.version.Version;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+
 /**
  * The result of a get, with what its {@link Copy} has to know.
  *

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.node;
 
 import io.quorate.transport.ReplicaReply;
+
 /** Hears what each replica answers to one get, also after its decision. */
 public interface ReadObserver {
 

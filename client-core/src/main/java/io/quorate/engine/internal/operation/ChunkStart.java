@@ -133,8 +133,8 @@ public final class ChunkStart {
             return false;
         }
         if (!chunk.tryClaim(position)) {
-return false;
-}
+            return false;
+        }
         keys.add(key, value);
         if (keys.operation() == OperationCodes.PUT) {
             reads.wrote(keys.hash(position), value.length);

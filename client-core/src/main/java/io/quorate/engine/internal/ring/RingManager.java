@@ -27,6 +27,8 @@ import io.quorate.transport.ReplicaReply;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -364,6 +366,19 @@ public final class RingManager implements RingWatcher {
         final Replication own = replication.get();
         return trust.health(
                 topology.get(), Math.max(own.readQuorum(), own.writeQuorum()), overload.isServedSlowly(), env.nowNs());
+    }
+
+    /** By name, for the members that refuse new rate limits, or soon will. */
+    public Map<String, String> limiterWarnings() {
+        final Topology current = topology.get();
+        final Map<String, String> warnings = new TreeMap<>();
+        for (int i = 0; current != null && i < current.ring().nodeCount(); i++) {
+            final String warning = SpaceWatch.limiterWarningOf(current.node(i));
+            if (warning != null) {
+                warnings.put(current.node(i).name(), warning);
+            }
+        }
+        return warnings;
     }
 
     /** Null while there is no ring. */

@@ -3,10 +3,13 @@ package io.quorate.engine.internal.ring;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
+import io.quorate.ring.NodeFeature;
 import io.quorate.ring.NodeSpace;
+import io.quorate.transport.internal.fields.SpaceShare;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps up with how full the members are. A refresh needs only a few of them, but each knows only its own space.
@@ -52,8 +55,15 @@ final class SpaceWatch {
             final NodeSpace space = node.space();
             if (space != null && space.isNearlyFull()) {
                 warnings.add("node " + node.name() + ": " + space.warning());
+            } else if (limiterWarningOf(node) != null) {
+                warnings.add("node " + node.name() + ": " + limiterWarningOf(node));
             }
         }
         return warnings;
+    }
+
+    static @Nullable String limiterWarningOf(final Node node) {
+        final NodeSpace space = node.space();
+        return space != null && node.has(NodeFeature.SERVES_LIMITERS) ? SpaceShare.limiterWarning(space) : null;
     }
 }

@@ -26,11 +26,7 @@ public record Found(Envelope state, Version version, long nowMs, Clocks clocks) 
         final Envelope state = bytes == null ? Envelope.UNKNOWN : Envelope.decode(bytes, read.version());
         return state == null
                 ? null
-                : new Found(
-                        state,
-                        read.version(),
-                        read.clocks().earliestMs(out.nowNs(), out.wallMs()),
-                        read.clocks());
+                : new Found(state, read.version(), read.clocks().earliestMs(out.nowNs(), out.wallMs()), read.clocks());
     }
 
     /** Only a write completes an expiry, so that no client sees the value again, whatever its clock says. */

@@ -18,6 +18,8 @@ public enum SpaceShare {
     /** Above the share of caches, and below a store that is nearly full. */
     private static final int LIMITER_PERCENT = 75;
 
+    private static final int LIMITER_WARNING_PERCENT = 70;
+
     private final int flag;
     private final NodeFeature feature;
     private final String shortage;
@@ -61,5 +63,13 @@ public enum SpaceShare {
                 ? space.cacheRefusal()
                 : "its store is at " + space.usageText() + ", and takes rate limits only up to " + LIMITER_PERCENT
                         + "%: shorten their windows, or give it more space";
+    }
+
+    /** For a node that rate limiters use. Null while it is far from refusing them. */
+    public static @Nullable String limiterWarning(final NodeSpace space) {
+        return space.usedPercent() >= LIMITER_WARNING_PERCENT
+                ? "its store is at " + space.usageText() + ", and refuses new rate limits from " + LIMITER_PERCENT
+                        + "%: see docs/capacity.md"
+                : null;
     }
 }

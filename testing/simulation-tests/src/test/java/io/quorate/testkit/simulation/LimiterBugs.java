@@ -35,6 +35,22 @@ final class LimiterBugs {
                     script(LimiterSimulationTest.class, "shouldAskAFewTimesPerWindowWhenAKeyIsFlooded"),
                     in("Allowance", "permits > left + usable", "false")),
             bug(
+                    "RESET_NOT_SEEN",
+                    script(LimiterSimulationTest.class, "shouldLiftARefusalWhenItsWindowIsResetButNotInAnOutage"),
+                    in("Allowance", "window == knownWindow", "false")),
+            bug(
+                    "EVERY_REFUSAL_CHECKED",
+                    script(LimiterSimulationTest.class, "shouldLiftARefusalWhenItsWindowIsResetButNotInAnOutage"),
+                    in("CheckQueue", "refusing.postponeCheck();", "")),
+            bug(
+                    "BRIEF_USE_COUNTS_AS_SUSTAINED",
+                    script(LimiterSimulationTest.class, "shouldTakeLittleAheadWhenUseIsBriefOrSlow"),
+                    in("SustainedUse", "calls < MIN_CALLS", "false")),
+            bug(
+                    "BLOCKS_IGNORE_THE_RATE",
+                    script(LimiterSimulationTest.class, "shouldTakeLittleAheadWhenUseIsBriefOrSlow"),
+                    in("SustainedUse", "nowNs - beganNs", "0")),
+            bug(
                     "BLOCKS_IGNORE_DEMAND",
                     script(LimiterSimulationTest.class, "shouldRefuseNothingWhenDemandIsFourFifthsOfTheLimit"),
                     in("WindowLimit", "used / SHARE_OF_USE", "permits")));

@@ -9,18 +9,21 @@ import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.atomic.RefusalCheck;
 import io.quorate.engine.internal.limit.Allowance;
 import io.quorate.engine.internal.limit.PermitDecision;
 import io.quorate.engine.internal.limit.PermitRequest;
 import io.quorate.engine.internal.limit.WindowLimit;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
+import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.validation.KeyValuePolicy;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -126,10 +129,41 @@ final class LimiterSimulationTest {
     }
 
     @Test
+    void shouldLiftARefusalWhenItsWindowIsResetButNotInAnOutage() {
+        final Crowd crowd = new Crowd(2, 1, 0);
+        final WindowLimit limit = new WindowLimit("logins", 5, 900_000, true);
+        callFor(crowd, limit, 3_000, 10);
+        assertEquals(9, crowd.count(0, Counter.ATOMIC_GETS));
+        crowd.cut(0, 1);
+        callFor(crowd, limit, 1_000, 10);
+        crowd.cut(0, -1);
+        callFor(crowd, limit, 1_000, 10);
+        assertEquals(5, crowd.count(0, Counter.ATOMIC_WRITES));
+
+        crowd.await(crowd.call(1, Changes.DELETE, Crowd.TIMEOUT_NS));
+        callFor(crowd, limit, 310, 10);
+
+        assertEquals(List.of(5L, 5L), List.copyOf(allowed.values()));
+    }
+
+    @Test
+    void shouldTakeLittleAheadWhenUseIsBriefOrSlow() {
+        final WindowLimit limit = new WindowLimit("calls", 1_000_000_000, 86_400_000, true);
+        Map.of(12, 5, 999, 5, 1_500, 100).forEach((calls, pauseMs) -> {
+            final Crowd crowd = new Crowd(1, 1, 0);
+            callFor(crowd, limit, calls, pauseMs);
+            final long stored = Changes.numberOf(crowd.await(crowd.call(0, Changes.GET, Crowd.TIMEOUT_NS))
+                    .after()
+                    .value());
+            assertTrue(stored <= calls + calls / 8, calls + " calls are stored as " + stored);
+        });
+    }
+
+    @Test
     void shouldAskAnewWhenTheMachineWasSuspended() {
         final Crowd crowd = new Crowd(1, 1, 0);
         final WindowLimit limit = new WindowLimit("calls", 1_000_000, 60_000, true);
-        for (int call = 0; call < 3; call++) {
+        for (int call = 0; call < 17; call++) {
             call(crowd.clients.get(0), limit, 1);
             crowd.run(Crowd.SECOND_NS);
         }
@@ -168,8 +202,8 @@ final class LimiterSimulationTest {
         allowances.clear();
         final SimulatedWorld world = new SimulatedWorld(seed, null);
         final SeededRandom random = world.random("limiter");
-        final WindowLimit limit =
-                new WindowLimit("calls", (long) random.logUniform(8, 3_000), random.between(50, 2_000), true);
+        final WindowLimit limit = new WindowLimit(
+                "calls", (long) random.logUniform(8, 3_000), (long) random.logUniform(50, 10_000), true);
         final SimulatedCluster cluster = new SimulatedCluster(
                 world,
                 AtomicSimulation.optionsOf(seed),
@@ -183,12 +217,12 @@ final class LimiterSimulationTest {
                 for (int call = 0; call < 400; call++) {
                     client.process()
                             .after(
-                                    random.between(0, 3 * Crowd.SECOND_NS),
-                                    () -> call(client, limit, 1 + random.below(8)));
+                                    random.between(0, 5 * Crowd.SECOND_NS),
+                                    () -> callOrPeek(client, limit, random.below(9)));
                 }
             });
         }
-        world.runUntil(6 * Crowd.SECOND_NS);
+        world.runUntil(8 * Crowd.SECOND_NS);
         return limit;
     }
 
@@ -208,12 +242,17 @@ final class LimiterSimulationTest {
 
     private void call(final ClientProcess client, final WindowLimit limit, final long permits) {
         final AtomicEngine engine = client.engine().part(AtomicEngine.class);
-        final Allowance allowance =
-                allowances.computeIfAbsent(client, first -> engine.allowances().of(limit, "k"));
+        final Allowance allowance = allowances.computeIfAbsent(
+                client, first -> engine.limiters().allowances().of(limit, "k"));
         final PermitDecision local = allowance.tryLocally(permits);
         if (local != null) {
             onLocal.accept(local);
             count(local, permits);
+            if (!local.isAllowed() && engine.limiters().checks().isDue(allowance)) {
+                engine.limiters()
+                        .checks()
+                        .onRefusal(allowance, () -> RefusalCheck.start(engine, allowance, Crowd.KEY, Crowd.TIMEOUT_NS));
+            }
             return;
         }
         final PermitRequest request = allowance.newRequest(permits);
@@ -229,6 +268,22 @@ final class LimiterSimulationTest {
                 failures++;
             }
         });
+    }
+
+    private void callOrPeek(final ClientProcess client, final WindowLimit limit, final int permits) {
+        final AtomicEngine engine = client.engine().part(AtomicEngine.class);
+        if (permits == 0) {
+            RefusalCheck.start(engine, engine.limiters().allowances().of(limit, "k"), Crowd.KEY, Crowd.TIMEOUT_NS);
+        } else {
+            call(client, limit, permits);
+        }
+    }
+
+    private void callFor(final Crowd crowd, final WindowLimit limit, final int calls, final long pauseMs) {
+        for (int call = 0; call < calls; call++) {
+            call(crowd.clients.get(0), limit, 1);
+            crowd.run(pauseMs * LoadedCluster.MS);
+        }
     }
 
     private void count(final PermitDecision decision, final long permits) {

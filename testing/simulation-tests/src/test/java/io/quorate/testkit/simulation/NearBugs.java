@@ -59,22 +59,68 @@ final class NearBugs {
                     "NO_WITNESSES",
                     script(NearScriptsTest.class, "shouldSendNoGetForMinutesWhenOnlyOtherKeysChange"),
                     in("Witnesses", "mask |= 1 << replica;", "")),
-            bug("LATE_ANSWER_IGNORED", script(NearOutageTest.class, "shouldKeepAllCopiesWhenAnyOneNodeIsSilent"), in("Witnesses", "count(replica, held);", "")),
-bug("NEWER_ANSWER_COUNTS", script(NearScriptsTest.class, "shouldNotCountAReplicaWhenItsLateAnswerIsNewer"), in("Witnesses", "&& held.compareTo(returned) <= 0", "")),
-bug("ANY_STORE_COUNTS", script(NearScriptsTest.class, "shouldNotCountAnAnswerWhenItIsFromAnotherStoreThanTheSpan"), in("Span", "&& reply.incarnationHigh() == storeHigh && reply.incarnationLow() == storeLow", "")),
-bug("SPAN_OUTLASTS_ITS_ROSTER", script(NearScriptsTest.class, "shouldEndAllSpansWhenTheRosterChanges"), in("Span", "&& roster == question.roster()", "")),
-bug("LOST_WITNESS_NOT_REPLACED", script(NearOutageTest.class, "shouldMissNothingWhenDurableNodesRestartInTurn"), in("Feed", "? Refresh.ROUTINE", "? Refresh.NOT_NEEDED")),
-bug("KNOWN_GAP_WAITS", script(NearOutageTest.class, "shouldFindAChangeSoonWhenItKnowsOfAGap"), in("Feed", "!copy.hasWitnessesAmong(replicas)", "false")),
-bug("REFRESH_ADDS_TO_OVERLOAD", script(NearOutageTest.class, "shouldReadNothingInTheBackgroundWhenCallsWaitForTheWindow"), in("Refresher", "|| calls.engine().part(Overload.class).holdsCallsBack()", "")),
-bug("REFRESH_NOT_PACED", script(NearOutageTest.class, "shouldNeverWaitAndReadRarelyWhenABusyKeyIsRefreshedAhead"), in("Copy", "nowNs - refreshNs < 0", "false")),
-bug("FROZEN_TWICE", script(NearScriptsTest.class, "shouldServeAFrozenCopyOnlyWithinItsStalenessWhenNothingReplacesIt"), in("Copy", "extend(); isFrozen = true;", "isFrozen = false; extend(); isFrozen = true;")),
-bug("FROZEN_AFTER_ITS_SPAN_GREW", script(NearScriptsTest.class, "shouldFreezeAtTheFormerQuestionWhenANoticeIsLate"), in("Feed", "final long keyId = notices.getLong();", "final long keyId = notices.getLong(); source.span.askedAt = question.askedAt();")),
-bug("FROZEN_COPY_NEVER_AGES", seed("nearCaches", 4), in("Copy", "if (!isFrozen) {", "{")),
-bug("OWN_WRITE_SPARES_A_FROZEN_COPY", script(NearScriptsTest.class, "shouldEndAFrozenCopyWhenItsOwnClientWrites"), in("Copies", "copy -> true", "copy -> !copy.isFrozen()")),
-bug("WATCH_FREEZES", script(NearScriptsTest.class, "shouldShareOneGetWhenManyWatchOneKey"), in("Feeds", "toNanos(1), false)", "toNanos(1), true)")),
-bug("INVALIDATE_SPARES_A_REFRESH", script(NearOutageTest.class, "shouldVoidAGetInTheBackgroundWhenItsKeyIsInvalidated"), in("Copies", "isAtomic), copy -> copy.feed == feed", "isAtomic), Copy::isFrozen")),
-bug("SHARED_GET_OUTLASTS_A_TTL", script(NearOutageTest.class, "shouldNotShareAGetWhenItsValueHasExpiredSinceItBegan"), in("KeyLoad", "isOwner() ||", "true ||")),
-bug("UNUSED_FEED_RUNS",
+            bug(
+                    "LATE_ANSWER_IGNORED",
+                    script(NearOutageTest.class, "shouldKeepAllCopiesWhenAnyOneNodeIsSilent"),
+                    in("Witnesses", "count(replica, held);", "")),
+            bug(
+                    "NEWER_ANSWER_COUNTS",
+                    script(NearScriptsTest.class, "shouldNotCountAReplicaWhenItsLateAnswerIsNewer"),
+                    in("Witnesses", "&& held.compareTo(returned) <= 0", "")),
+            bug(
+                    "ANY_STORE_COUNTS",
+                    script(NearScriptsTest.class, "shouldNotCountAnAnswerWhenItIsFromAnotherStoreThanTheSpan"),
+                    in("Span", "&& reply.incarnationHigh() == storeHigh && reply.incarnationLow() == storeLow", "")),
+            bug(
+                    "SPAN_OUTLASTS_ITS_ROSTER",
+                    script(NearScriptsTest.class, "shouldEndAllSpansWhenTheRosterChanges"),
+                    in("Span", "&& roster == question.roster()", "")),
+            bug(
+                    "LOST_WITNESS_NOT_REPLACED",
+                    script(NearOutageTest.class, "shouldMissNothingWhenDurableNodesRestartInTurn"),
+                    in("Feed", "? Refresh.ROUTINE", "? Refresh.NOT_NEEDED")),
+            bug(
+                    "KNOWN_GAP_WAITS",
+                    script(NearOutageTest.class, "shouldFindAChangeSoonWhenItKnowsOfAGap"),
+                    in("Feed", "!copy.hasWitnessesAmong(replicas)", "false")),
+            bug(
+                    "REFRESH_ADDS_TO_OVERLOAD",
+                    script(NearOutageTest.class, "shouldReadNothingInTheBackgroundWhenCallsWaitForTheWindow"),
+                    in("Refresher", "|| calls.engine().part(Overload.class).holdsCallsBack()", "")),
+            bug(
+                    "REFRESH_NOT_PACED",
+                    script(NearOutageTest.class, "shouldNeverWaitAndReadRarelyWhenABusyKeyIsRefreshedAhead"),
+                    in("Copy", "nowNs - refreshNs < 0", "false")),
+            bug(
+                    "FROZEN_TWICE",
+                    script(NearScriptsTest.class, "shouldServeAFrozenCopyOnlyWithinItsStalenessWhenNothingReplacesIt"),
+                    in("Copy", "extend(); isFrozen = true;", "isFrozen = false; extend(); isFrozen = true;")),
+            bug(
+                    "FROZEN_AFTER_ITS_SPAN_GREW",
+                    script(NearScriptsTest.class, "shouldFreezeAtTheFormerQuestionWhenANoticeIsLate"),
+                    in(
+                            "Feed",
+                            "final long keyId = notices.getLong();",
+                            "final long keyId = notices.getLong(); source.span.askedAt = question.askedAt();")),
+            bug("FROZEN_COPY_NEVER_AGES", seed("nearCaches", 4), in("Copy", "if (!isFrozen) {", "{")),
+            bug(
+                    "OWN_WRITE_SPARES_A_FROZEN_COPY",
+                    script(NearScriptsTest.class, "shouldEndAFrozenCopyWhenItsOwnClientWrites"),
+                    in("Copies", "copy -> true", "copy -> !copy.isFrozen()")),
+            bug(
+                    "WATCH_FREEZES",
+                    script(NearScriptsTest.class, "shouldShareOneGetWhenManyWatchOneKey"),
+                    in("Feeds", "toNanos(1), false)", "toNanos(1), true)")),
+            bug(
+                    "INVALIDATE_SPARES_A_REFRESH",
+                    script(NearOutageTest.class, "shouldVoidAGetInTheBackgroundWhenItsKeyIsInvalidated"),
+                    in("Copies", "isAtomic), copy -> copy.feed == feed", "isAtomic), Copy::isFrozen")),
+            bug(
+                    "SHARED_GET_OUTLASTS_A_TTL",
+                    script(NearOutageTest.class, "shouldNotShareAGetWhenItsValueHasExpiredSinceItBegan"),
+                    in("KeyLoad", "isOwner() ||", "true ||")),
+            bug(
+                    "UNUSED_FEED_RUNS",
                     script(NearScriptsTest.class, "shouldAskNoMoreWhenAFeedHasNoCopies"),
                     in("Feed", "copyCount.decrementAndGet();", "")),
             bug(

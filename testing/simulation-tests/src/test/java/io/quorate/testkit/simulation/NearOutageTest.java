@@ -29,10 +29,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Real near caches with default options, on simulated nodes that pause, restart and fall behind. Client 0 reads, and client 1 writes. */
 @ExtendWith(QuietLogs.class)
 final class NearOutageTest {
-    private static final List<String> KEYS = IntStream.range(0, 1_000).mapToObj(i -> "k" + i).toList();
+    private static final List<String> KEYS =
+            IntStream.range(0, 1_000).mapToObj(i -> "k" + i).toList();
 
     private final Crowd crowd = new Crowd(2, 10, 0);
-    private final NearCacheBuilder builder = SimulatedCaches.builder(crowd.clients.get(0).calls(128), "k");
+    private final NearCacheBuilder builder =
+            SimulatedCaches.builder(crowd.clients.get(0).calls(128), "k");
 
     @Test
     void shouldKeepAllCopiesWhenAnyOneNodeIsSilent() {
@@ -76,7 +78,8 @@ final class NearOutageTest {
 
     @Test
     void shouldFindAChangeSoonWhenItKnowsOfAGap() {
-        final NearCache cache = filled(builder.maxStaleness(Duration.ofMinutes(5)).build());
+        final NearCache cache =
+                filled(builder.maxStaleness(Duration.ofMinutes(5)).build());
         final Version version = putInGap();
         readFor(1, List.of(cache));
 
@@ -86,7 +89,8 @@ final class NearOutageTest {
 
     @Test
     void shouldKeepServingAndTryRarelyWhenAnOutageFollowsAGap() {
-        final NearCache cache = filled(builder.maxStaleness(Duration.ofMinutes(5)).build());
+        final NearCache cache =
+                filled(builder.maxStaleness(Duration.ofMinutes(5)).build());
         putInGap();
         crowd.cut(0, 1);
         readFor(10, List.of(cache));
@@ -97,7 +101,8 @@ final class NearOutageTest {
 
     @Test
     void shouldReadNothingInTheBackgroundWhenCallsWaitForTheWindow() {
-        final NearCache cache = filled(builder.maxStaleness(Duration.ofMinutes(5)).build());
+        final NearCache cache =
+                filled(builder.maxStaleness(Duration.ofMinutes(5)).build());
         putInGap();
         crowd.cluster.nodes().forEach(node -> node.limitCapacity(new Bottleneck.Costs(MS, 0)));
         for (int i = 0; i < 2_500; i++) {
@@ -170,7 +175,8 @@ final class NearOutageTest {
 
     private void readFor(final int seconds, final List<NearView<?>> caches) {
         for (int i = 0; i < 2 * seconds; i++) {
-            caches.forEach(cache -> crowd.await(cache.async().getAll(KEYS)).values().forEach(KeyResult::orElseThrow));
+            caches.forEach(
+                    cache -> crowd.await(cache.async().getAll(KEYS)).values().forEach(KeyResult::orElseThrow));
             crowd.run(SECOND / 2);
         }
     }
@@ -189,6 +195,7 @@ final class NearOutageTest {
     }
 
     private Version put() {
-        return crowd.await(NearReader.write(crowd.clients.get(1), OperationKind.PUT, KEYS.get(0).getBytes(StandardCharsets.US_ASCII)));
+        return crowd.await(NearReader.write(
+                crowd.clients.get(1), OperationKind.PUT, KEYS.get(0).getBytes(StandardCharsets.US_ASCII)));
     }
 }

@@ -275,7 +275,12 @@ final class NearScriptsTest {
         final CompletableFuture<KeyState> get = new CompletableFuture<>();
         client.engine()
                 .part(CopyReads.class)
-                .read(copy, Crowd.KEY, false, Crowd.TIMEOUT_NS, NearReader.handler(get::complete, get::completeExceptionally));
+                .read(
+                        copy,
+                        Crowd.KEY,
+                        false,
+                        Crowd.TIMEOUT_NS,
+                        NearReader.handler(get::complete, get::completeExceptionally));
         crowd.await(get);
         crowd.run(6 * Crowd.SECOND_NS);
 
@@ -350,8 +355,9 @@ final class NearScriptsTest {
 
     /** Only its witnesses keep its copy. */
     private NearReader freezingReader() {
-        final NearReader reader =
-                new NearReader(client, NearReader.subscribe(client, new Staleness(STALENESS_NS, true)), Crowd.KEY, false);
+        client.engine().part(Feeds.class).unsubscribe(feed);
+        final NearReader reader = new NearReader(
+                client, NearReader.subscribe(client, new Staleness(STALENESS_NS, true)), Crowd.KEY, false);
         crowd.run(100 * MS);
         crowd.await(reader.get());
         crowd.run(2 * STALENESS_NS);

@@ -5,7 +5,6 @@ import io.quorate.GetResult;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.atomic.AtomicEngine;
-import io.quorate.engine.internal.feed.Feed;
 import io.quorate.engine.internal.local.KeyState;
 import io.quorate.error.ClockSkewException;
 import io.quorate.metrics.OperationKind;
@@ -137,7 +136,7 @@ final class NearSimulation {
         for (final boolean isAtomic : List.of(false, true)) {
             final User reader = new User(client, isAtomic);
             final NearCacheBuilder chosen =
-                SimulatedCaches.builder(client.calls(4), "k").maxStaleness(Duration.ofNanos(stalenessNs));
+                    SimulatedCaches.builder(client.calls(4), "k").maxStaleness(Duration.ofNanos(stalenessNs));
             // Every seed has both kinds of cache, for both kinds of key.
             if ((cluster.clients().indexOf(client) % 2 == 0) == isAtomic) {
                 chosen.refreshAhead();
@@ -211,7 +210,8 @@ final class NearSimulation {
             if (!reader.isAtomic && random.chance(0.1)) {
                 view.invalidateAll();
             }
-            return view.async().getAll(List.of(name, name + "+")).thenApply(all -> all.get(name).orElseThrow());
+            return view.async().getAll(List.of(name, name + "+")).thenApply(all -> all.get(name)
+                    .orElseThrow());
         }
     }
 

@@ -25,8 +25,11 @@ import javax.tools.ToolProvider;
 /** Compiles bugs into a copy of the real classes, so that production code needs no switch for them. */
 final class PlantedSource {
 
-    private static final List<String> SOURCES =
-            List.of("client-core/src/main/java", "server/storage-node/src/main/java", "testing/testkit/src/main/java", "integrations/near-cache/src/main/java");
+    private static final List<String> SOURCES = List.of(
+            "client-core/src/main/java",
+            "server/storage-node/src/main/java",
+            "testing/testkit/src/main/java",
+            "integrations/near-cache/src/main/java");
     private static final Map<String, Path> FILES = filesByName();
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 

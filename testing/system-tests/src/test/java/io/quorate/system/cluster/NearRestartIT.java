@@ -2,6 +2,7 @@ package io.quorate.system.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.quorate.KeyResult;
 import io.quorate.QuorateClient;
 import io.quorate.metrics.Counter;
@@ -22,12 +23,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+
 /** Counts the misses of a near cache with default options, whose unchanged keys are all read five times a second, while nodes pause and restart. */
 @Tag("timed")
 @Tag("full")
 @Timeout(600)
 final class NearRestartIT {
-    private static final List<String> KEYS = IntStream.range(0, 10_000).mapToObj(i -> "near/" + i).toList();
+    private static final List<String> KEYS =
+            IntStream.range(0, 10_000).mapToObj(i -> "near/" + i).toList();
     private static final long BETWEEN_RESTARTS_S = Long.getLong("quorate.near.restartSeconds", 15);
 
     /** Such nodes end all spans when they restart, so their figure is only printed. */
@@ -44,7 +47,9 @@ final class NearRestartIT {
     void shouldRarelyMissWhenNodesPauseOrRestartInTurn(@TempDir final Path temp) throws Exception {
         final String[] options = IS_IN_MEMORY
                 ? new String[0]
-                : new String[] {"--data", temp.resolve("data-" + NodeProcesses.NUMBER).toString()};
+                : new String[] {
+                    "--data", temp.resolve("data-" + NodeProcesses.NUMBER).toString()
+                };
         try (NodeProcesses nodes = NodeProcesses.start(temp, options)) {
             nodes.awaitVotes();
             try (QuorateClient client = QuorateClient.connect(nodes.url())) {
@@ -54,7 +59,8 @@ final class NearRestartIT {
                 final NearCache cache = NearCache.builder(client, "near/").build();
                 Poll.until("the feeds run", () -> client.metrics().value(Counter.FEED_REQUESTS) >= 18);
                 cache.getAll(KEYS).values().forEach(KeyResult::orElseThrow);
-                final Future<?> reads = reader.scheduleWithFixedDelay(() -> cache.getAll(KEYS), 0, 200, TimeUnit.MILLISECONDS);
+                final Future<?> reads =
+                        reader.scheduleWithFixedDelay(() -> cache.getAll(KEYS), 0, 200, TimeUnit.MILLISECONDS);
 
                 pauseEach(nodes);
                 final long inPauses = cache.stats().misses() - KEYS.size();

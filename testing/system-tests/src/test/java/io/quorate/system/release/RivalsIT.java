@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -121,6 +122,32 @@ class RivalsIT {
         assertEquals(
                 count.get() + 500,
                 connect(NodeProcesses.client(nodes.target())).get("counter").number());
+    }
+
+    @Test
+    @Tag("old-releases")
+    @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
+    @SuppressWarnings("unchecked") // that is what LimiterRival implements
+    void shouldAllowExactlyTheLimitWhenLimitersOfRelease7TakePart() throws Exception {
+        final String url = nodes.url() + "?timeout=10s&dial-timeout=30s";
+        final List<Callable<Long>> work = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            final Predicate<String> limiter = i % 2 == 0
+                    ? new LimiterRival(url)
+                    : (Predicate<String>)
+                            ReleasedClient.load(Release.all().get(6).jar(), LimiterRival.class, url);
+            clients.add((AutoCloseable) limiter);
+            work.add(() -> IntStream.range(0, LimiterRival.LIMIT)
+                    .filter(call -> limiter.test("ada"))
+                    .count());
+        }
+
+        long allowed = 0;
+        for (final Future<Long> count : threads.invokeAll(work)) {
+            allowed += count.get();
+        }
+
+        assertEquals(LimiterRival.LIMIT, allowed);
     }
 
     private AtomicKeys connect(final QuorateClientBuilder builder) {
