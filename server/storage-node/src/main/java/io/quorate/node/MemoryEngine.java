@@ -190,16 +190,18 @@ public final class MemoryEngine implements StorageEngine {
             throw new IllegalArgumentException("limitCount=" + limitCount + " must be 1 or more");
         }
         final NodeReply shown = new NodeReply();
+        if (isOneKey(start, end)) {
+            final Lookup key = shown.lookup().aimAt(start, Long.BYTES, start.length - Long.BYTES, ringHash, hash);
+            read(key, wantValues, shown);
+            return shown.result() == ReplicaReply.ABSENT || visitor.visit(key.copyOfKey(), shown)
+                    ? null
+                    : start.clone();
+        }
         int visited = 0;
         final HashedKey to = end.length == 0 ? null : HashedKey.ofPlace(end);
         final List<HashedKey> keys = new ArrayList<>();
         for (HashedKey from = HashedKey.ofPlace(start); from != null; ) {
-            if (isOneKey(start, end)) {
-                keys.add(new Lookup().aimAt(start, Long.BYTES, start.length - Long.BYTES, ringHash, hash));
-                from = null;
-            } else {
-                from = segments.listKeys(from, to, keys);
-            }
+            from = segments.listKeys(from, to, keys);
             // Without a lock, since the visitor may be slow, or write to this store.
             for (final HashedKey key : keys) {
                 if (visited == limitCount) {

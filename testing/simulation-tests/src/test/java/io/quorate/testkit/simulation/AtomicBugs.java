@@ -276,7 +276,7 @@ final class AtomicBugs {
             bug(
                     "PROMISE_PURGED_LIKE_A_TOMBSTONE",
                     script(PurgeScriptsTest.class, "shouldKeepAPromiseWhenTheStatesBelowItDiffer"),
-                    in("AtomicPurge", "&& held.isSameEverywhere(record)", "")),
+                    in("AtomicPurge", "&& held.isSameEverywhere()", "")),
             bug(
                     "FLOOR_CHECKED_ONLY_AFTER_THE_WRITE",
                     script(PurgeScriptsTest.class, "shouldRefuseAValueWhenItsClientWasPausedBeyondTheHorizon"),
@@ -331,7 +331,7 @@ final class AtomicBugs {
             bug(
                     "ABSENT_STATE_CONFIRMS",
                     script(PurgeScriptsTest.class, "shouldBringNothingBackWhenAPageWithTheOldValueHasStalled"),
-                    in("HeldStates", "? members.isReplica(member, record.key())", "? false")),
+                    in("HeldStates", "? isReplica(member)", "? false")),
             bug(
                     "OLDER_STATE_CONFIRMS",
                     script(PurgeScriptsTest.class, "shouldPurgeWithoutARepairWhenOneReplicaHasMissedTheDeath"),
@@ -339,7 +339,7 @@ final class AtomicBugs {
             bug(
                     "MISSED_TOMBSTONE_NOT_SENT",
                     script(PurgeScriptsTest.class, "shouldPurgeWithoutARepairWhenOneReplicaHasMissedTheDeath"),
-                    in("AtomicPurge", "missed.add(record);", "")),
+                    in("AtomicPurge", "orders.get(member).toStore().add(record);", "")),
             bug(
                     "SILENT_MEMBER_IGNORED",
                     script(PurgeScriptsTest.class, "shouldFreeOnlyTheValueWhenAFormerReplicaIsDown"),

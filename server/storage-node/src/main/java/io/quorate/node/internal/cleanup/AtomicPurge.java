@@ -8,6 +8,7 @@ import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PurgeSteps;
 import io.quorate.ring.AtomicNames;
+import io.quorate.ring.RingSnapshot;
 import io.quorate.version.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,39 +106,37 @@ final class AtomicPurge implements Stage {
             then.accept(true);
             return;
         }
-        final List<PeerEntry> states = HeldStates.questionsFor(candidates);
+        final HeldStates held = new HeldStates(members.ring(), candidates);
+        final List<PeerEntry> states = held.questions();
+
         final PeerRequest confirm = new PeerRequest.PurgeAtomic(members.ring().epoch(), PurgeStep.CONFIRM, states);
         Members.ask(peers, members.ring(), members.self(), confirm, answered -> {
             // This store last, to see what another member has purged meanwhile.
             final List<PeerEntry> own = floors.isAgreed(answered) ? steps.confirm(states, floor) : null;
+
             if (own == null) {
                 candidates.forEach(store.due()::note);
                 then.accept(false);
             } else {
-                purge(candidates, new HeldStates(answered, own), members, then);
+                held.add(members.self(), own);
+                answered.answers().forEach((member, answer) -> held.add(member, answer.entries()));
+                purge(held, members, then);
             }
         });
     }
 
-    private void purge(
-            final List<PeerEntry> candidates,
-            final HeldStates held,
-            final Members members,
-            final Consumer<Boolean> then) {
-        final List<PeerEntry> confirmed = new ArrayList<>();
-        final List<PeerEntry> missed = new ArrayList<>();
-        for (final PeerEntry record : candidates) {
-            final boolean isPromise = AtomicNames.isPromise(record.key());
-            final boolean mayHaveRound = !isPromise && held.hasYoungPromise(record);
-            if ((held.isNoneBehind(record) && !mayHaveRound) || (isPromise && held.isSameEverywhere(record))) {
-                confirmed.add(record);
-            } else if ((isPromise && held.hasAnyValue(record)) || held.isDamagedAnywhere(record)) {
-                postpone(record);
-            } else {
-                store.due().note(record);
-                if (!isPromise && held.hasState(members.self(), record)) {
-                    missed.add(record);
-                }
+    /** The records of the next steps on one member. */
+    private record Orders(List<PeerEntry> toStore, List<PeerEntry> toDrop) {}
+
+    private void purge(final HeldStates held, final Members members, final Consumer<Boolean> then) {
+        final RingSnapshot ring = members.ring();
+        final int self = ring.indexOf(members.self());
+        final List<Orders> orders = ring.nodes().stream()
+                .map(member -> new Orders(new ArrayList<>(), new ArrayList<>()))
+                .toList();
+        for (final HeldStates.OfKey key : held.keys()) {
+            for (final PeerEntry record : key.records) {
+                decide(record, key, self, orders);
             }
         }
         for (final String member : members.others()) {
@@ -145,17 +144,14 @@ final class AtomicPurge implements Stage {
                     member,
                     members,
                     PurgeStep.STORE,
-                    missed.stream()
-                            .filter(record -> held.isBehind(member, record))
-                            .toList());
+                    orders.get(ring.indexOf(member)).toStore());
             send(
                     member,
                     members,
                     PurgeStep.DROP,
-                    confirmed.stream()
-                            .filter(record -> held.mayHold(member, record))
-                            .toList());
+                    orders.get(ring.indexOf(member)).toDrop());
         }
+        final List<PeerEntry> confirmed = orders.get(self).toDrop();
         steps.drop(confirmed, floor, tally -> {
             purgedCount.addAndGet(tally.changedCount());
             if (tally.refusedCount() > 0) {
@@ -163,6 +159,28 @@ final class AtomicPurge implements Stage {
             }
             then.accept(true);
         });
+    }
+
+    private void decide(
+            final PeerEntry record, final HeldStates.OfKey held, final int self, final List<Orders> orders) {
+        final boolean isPromise = AtomicNames.isPromise(record.key());
+        final boolean mayHaveRound = !isPromise && held.hasYoungPromise();
+        if ((held.isNoneBehind(record) && !mayHaveRound) || (isPromise && held.isSameEverywhere())) {
+            for (int member = 0; member < orders.size(); member++) {
+                if (member == self || held.mayHold(member)) {
+                    orders.get(member).toDrop().add(record);
+                }
+            }
+        } else if ((isPromise && held.hasAnyValue()) || held.isDamagedAnywhere()) {
+            postpone(record);
+        } else {
+            store.due().note(record);
+            for (int member = 0; !isPromise && held.hasState(self) && member < orders.size(); member++) {
+                if (held.isBehind(member, record)) {
+                    orders.get(member).toStore().add(record);
+                }
+            }
+        }
     }
 
     /** It waits for a round, a repair or a rebuild, so each visit doubles the wait. The death of its key ends that. */

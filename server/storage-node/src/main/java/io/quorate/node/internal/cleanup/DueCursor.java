@@ -20,8 +20,11 @@ final class DueCursor {
     /** What every node allows in a message beside its longest value, with a margin. */
     private static final int SPARE_MESSAGE_BYTES = 24 << 10;
 
-    /** More than a record's version and lengths take in a message. A range without records counts as much. */
-    private static final int RECORD_BYTES = 64;
+    /** More than a record's version and lengths take in a message. */
+    private static final int RECORD_BYTES = 36;
+
+    /** Bounds the reads of a batch. Most ranges are empty, since another replica was first, and each batch costs calls to all members. */
+    private static final int EMPTY_RANGE_BYTES = 16;
 
     private static final int PAGE_KEYS = 250;
 
@@ -88,7 +91,7 @@ final class DueCursor {
                 }
             } else if (!ranges.isEmpty()) {
                 readPage();
-                bytes += RECORD_BYTES;
+                bytes += records.isEmpty() ? EMPTY_RANGE_BYTES : 0;
             } else {
                 shardsLeft--;
                 shard = (shard + stride) & (DueIndex.SHARDS - 1);

@@ -3,94 +3,155 @@ package io.quorate.node.internal.cleanup;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.internal.store.PurgeSteps;
 import io.quorate.ring.AtomicNames;
+import io.quorate.ring.KeyHash;
+import io.quorate.ring.RingSnapshot;
 import io.quorate.version.Versions;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** The states that all members have reported for a batch. Its methods take a key's promise or tombstone. Not thread-safe. */
+/** The states that all members have reported for a batch. Members go by their index in the ring. Not thread-safe. */
 final class HeldStates {
-    private final Members members;
+    private static final byte[] NO_BYTES = {};
 
-    /** By key, then by member. */
-    private final Map<byte[], Map<String, PeerEntry>> states = new TreeMap<>(HeldStates::compareKeys);
+    private final RingSnapshot ring;
+    private final Map<Name, OfKey> byName = new LinkedHashMap<>();
 
-    private final Set<byte[]> withYoungPromise = new TreeSet<>(HeldStates::compareKeys);
-
-    HeldStates(final Members members, final List<PeerEntry> own) {
-        this.members = members;
-        add(members.self(), own);
-        members.answers().forEach((member, answer) -> add(member, answer.entries()));
+    /** Takes promises and tombstones. */
+    HeldStates(final RingSnapshot ring, final List<PeerEntry> records) {
+        this.ring = ring;
+        for (final PeerEntry record : records) {
+            byName.computeIfAbsent(new Name(record.key()), name -> new OfKey(record.key()))
+                    .records
+                    .add(record);
+        }
     }
 
     /** Names the state of each key once, and as a tombstone if that is among the records. */
-    static List<PeerEntry> questionsFor(final List<PeerEntry> records) {
-        final Map<byte[], Boolean> hasTombstone = new TreeMap<>(HeldStates::compareKeys);
-        records.forEach(
-                record -> hasTombstone.merge(record.key(), AtomicNames.isState(record.key()), Boolean::logicalOr));
-        return hasTombstone.entrySet().stream()
-                .map(key -> new PeerEntry(
-                        AtomicNames.stateOf(AtomicNames.keyOf(key.getKey())), key.getValue(), 0, 0, new byte[0]))
-                .toList();
+    List<PeerEntry> questions() {
+        return keys().stream().map(OfKey::question).toList();
     }
 
-    /** The names of a promise and a state differ only in their last byte. */
-    private static int compareKeys(final byte[] one, final byte[] other) {
-        return Arrays.compare(one, 0, one.length - 1, other, 0, other.length - 1);
-    }
-
-    private void add(final String member, final List<PeerEntry> held) {
+    void add(final String member, final List<PeerEntry> held) {
+        final int index = ring.indexOf(member);
         for (final PeerEntry record : held) {
-            if (AtomicNames.isPromise(record.key())) {
-                withYoungPromise.add(record.key());
-            } else {
-                states.computeIfAbsent(record.key(), key -> new TreeMap<>()).put(member, record);
+            final OfKey key = byName.get(new Name(record.key()));
+            if (key != null && AtomicNames.isPromise(record.key())) {
+                key.hasYoungPromise = true;
+            } else if (key != null) {
+                key.states[index] = record;
             }
         }
     }
 
-    boolean hasYoungPromise(final PeerEntry record) {
-        return withYoungPromise.contains(record.key());
+    Collection<OfKey> keys() {
+        return byName.values();
     }
 
-    private Map<String, PeerEntry> statesOf(final PeerEntry record) {
-        return states.getOrDefault(record.key(), Collections.emptyMap());
+    /** The names of a promise and a state differ only in their last byte. It is comparable, since users choose keys, and so their hashes. */
+    private static final class Name implements Comparable<Name> {
+        private final byte[] bytes;
+
+        Name(final byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        @Override
+        public int compareTo(final Name other) {
+            return Arrays.compare(bytes, 0, bytes.length - 1, other.bytes, 0, other.bytes.length - 1);
+        }
+
+        @Override
+        public boolean equals(final @Nullable Object other) {
+            return other instanceof Name name && compareTo(name) == 0;
+        }
+
+        @Override
+        public int hashCode() {
+            return (int) KeyHash.XXH3_64.hash(bytes, 0, bytes.length - 1);
+        }
     }
 
-    boolean isNoneBehind(final PeerEntry record) {
-        return members.ring().nodes().stream().noneMatch(node -> isBehind(node.name(), record));
-    }
+    /** One key's due records, and its states. */
+    final class OfKey {
+        final List<PeerEntry> records = new ArrayList<>(2);
 
-    /** A replica without a state is behind, since a page with an older value may be on its way there. */
-    boolean isBehind(final String member, final PeerEntry record) {
-        final PeerEntry state = statesOf(record).get(member);
-        return state == null
-                ? members.isReplica(member, record.key())
-                : Versions.compare(state.timestamp(), state.writerId(), record.timestamp(), record.writerId()) < 0;
-    }
+        private final @Nullable PeerEntry[] states = new PeerEntry[ring.nodeCount()];
+        private final int slot;
+        private boolean hasYoungPromise;
 
-    /** Whether all replicas have the same state, or none, and no other member has another. */
-    boolean isSameEverywhere(final PeerEntry record) {
-        return !isDamagedAnywhere(record) && statesOf(record).values().stream().allMatch(this::isNoneBehind);
-    }
+        private OfKey(final byte[] name) {
+            this.slot = ring.slotOf(ring.hash(name, 0, name.length));
+        }
 
-    boolean hasAnyValue(final PeerEntry record) {
-        return !statesOf(record).values().stream().allMatch(PeerEntry::tombstone);
-    }
+        private PeerEntry question() {
+            for (final PeerEntry record : records) {
+                if (AtomicNames.isState(record.key())) {
+                    return new PeerEntry(record.key(), true, 0, 0, NO_BYTES);
+                }
+            }
+            return new PeerEntry(
+                    AtomicNames.stateOf(AtomicNames.keyOf(records.get(0).key())), false, 0, 0, NO_BYTES);
+        }
 
-    boolean isDamagedAnywhere(final PeerEntry record) {
-        return statesOf(record).values().stream().anyMatch(state -> state.timestamp() == PurgeSteps.DAMAGED);
-    }
+        boolean hasYoungPromise() {
+            return hasYoungPromise;
+        }
 
-    boolean hasState(final String member, final PeerEntry record) {
-        return statesOf(record).containsKey(member);
-    }
+        boolean isNoneBehind(final PeerEntry record) {
+            for (int member = 0; member < states.length; member++) {
+                if (isBehind(member, record)) {
+                    return false;
+                }
+            }
+            return true;
+        }
 
-    boolean mayHold(final String member, final PeerEntry record) {
-        return members.isReplica(member, record.key()) || hasState(member, record);
+        /** A replica without a state is behind, since a page with an older value may be on its way there. */
+        boolean isBehind(final int member, final PeerEntry record) {
+            final PeerEntry state = states[member];
+            return state == null
+                    ? isReplica(member)
+                    : Versions.compare(state.timestamp(), state.writerId(), record.timestamp(), record.writerId()) < 0;
+        }
+
+        /** Whether all replicas have the same state, or none, and no other member has another. */
+        boolean isSameEverywhere() {
+            return !isDamagedAnywhere() && !hasAny(state -> !isNoneBehind(state));
+        }
+
+        boolean hasAnyValue() {
+            return hasAny(state -> !state.tombstone());
+        }
+
+        boolean isDamagedAnywhere() {
+            return hasAny(state -> state.timestamp() == PurgeSteps.DAMAGED);
+        }
+
+        private boolean hasAny(final Predicate<PeerEntry> condition) {
+            for (final PeerEntry state : states) {
+                if (state != null && condition.test(state)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        boolean hasState(final int member) {
+            return states[member] != null;
+        }
+
+        boolean mayHold(final int member) {
+            return isReplica(member) || hasState(member);
+        }
+
+        private boolean isReplica(final int member) {
+            return ring.rankOf(slot, member) >= 0;
+        }
     }
 }

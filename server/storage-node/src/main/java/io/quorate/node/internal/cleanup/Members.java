@@ -52,8 +52,4 @@ record Members(RingSnapshot ring, String self, Map<String, PeerAnswer> answers) 
                 .filter(name -> !name.equals(self))
                 .toList();
     }
-
-    boolean isReplica(final String member, final byte[] name) {
-        return ring.rankOf(ring.slotOf(ring.hash(name, 0, name.length)), ring.indexOf(member)) >= 0;
-    }
 }

@@ -33,6 +33,9 @@ final class HashIndex {
     /** The tag lies below the bits of a token that choose the segment. */
     private static final int TAG_SHIFT = Integer.SIZE;
 
+    private static final int ENTRY_TAG_SHIFT = Integer.SIZE + SECRET_BITS;
+    private static final long ENTRY_TAG_MASK = ((1L << TAG_BITS) - 1) << ENTRY_TAG_SHIFT;
+
     private long[] slots = new long[MIN_SLOTS];
     private int count;
 
@@ -40,10 +43,19 @@ final class HashIndex {
         return (int) (token >>> TAG_SHIFT) << SECRET_BITS | (secretHash & ((1 << SECRET_BITS) - 1));
     }
 
-    /** False if the record of a slot has no token in a range, both ends included. */
-    boolean mayBeWithin(final int slot, final long firstToken, final long lastToken) {
+    /** The first slot from this one on whose record may have a token in a range, both ends included; {@link #slotCount} for none. */
+    int nextWithin(final int fromSlot, final long firstToken, final long lastToken) {
+        final long[] table = slots;
         final long first = firstToken >>> TAG_SHIFT;
-        return (((hashIn(slot) >>> SECRET_BITS) - first) & ((1 << TAG_BITS) - 1)) <= (lastToken >>> TAG_SHIFT) - first;
+        final long firstTag = first << ENTRY_TAG_SHIFT;
+        final long width = Math.min((lastToken >>> TAG_SHIFT) - first, (1 << TAG_BITS) - 1) << ENTRY_TAG_SHIFT;
+        // Every dead key costs such a search, so the loop has one branch that is rarely taken.
+        for (int slot = fromSlot; slot < table.length; slot++) {
+            if (((table[slot] - firstTag) & ENTRY_TAG_MASK) <= width && table[slot] != EMPTY) {
+                return slot;
+            }
+        }
+        return table.length;
     }
 
     int count() {

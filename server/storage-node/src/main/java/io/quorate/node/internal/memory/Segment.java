@@ -253,9 +253,11 @@ public final class Segment {
     /** Adds copies of its keys in a range to a list, in no order. */
     void collectKeys(final HashedKey from, final @Nullable HashedKey to, final List<HashedKey> keys) {
         final long lastToken = to == null ? -1 : to.token;
-        for (int slot = 0; slot < index.slotCount(); slot++) {
-            final int at = index.mayBeWithin(slot, from.token, lastToken) ? index.positionIn(slot) : NOT_FOUND;
-            if (at != NOT_FOUND && !isBelow(at, from) && (to == null || isBelow(at, to))) {
+        for (int slot = index.nextWithin(0, from.token, lastToken);
+                slot < index.slotCount();
+                slot = index.nextWithin(slot + 1, from.token, lastToken)) {
+            final int at = index.positionIn(slot);
+            if (!isBelow(at, from) && (to == null || isBelow(at, to))) {
                 keys.add(records.copyOfKey(at, index.hashIn(slot)));
             }
         }

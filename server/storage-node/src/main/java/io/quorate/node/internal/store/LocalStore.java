@@ -164,13 +164,14 @@ public final class LocalStore {
     /** Adds the versions that this store holds of some keys. Absent keys are left out. */
     public void lookUp(final List<PeerEntry> keys, final List<PeerEntry> entries) {
         for (final PeerEntry asked : keys) {
-            page(placeOf(asked.key()), placeAfter(asked.key()), 1, false, entries);
+            readOne(asked.key(), false, entries);
         }
     }
 
-    /** Adds the record of a key with its value, unless the key is absent. */
-    void read(final byte[] key, final List<PeerEntry> entries) {
-        page(placeOf(key), placeAfter(key), 1, true, entries);
+    /** Adds the record of a key, unless it is absent. */
+    void readOne(final byte[] key, final boolean wantValue, final List<PeerEntry> entries) {
+        final byte[] place = placeOf(key);
+        page(place, Arrays.copyOf(place, place.length + 1), 1, wantValue, entries);
     }
 
     private byte[] placeOf(final byte[] key) {

@@ -66,7 +66,7 @@ public final class PageReader {
         for (final PeerEntry key : keys.entries().stream().filter(isWanted).toList()) {
             final int count = entries.size();
             try {
-                store.read(key.key(), entries);
+                store.readOne(key.key(), true, entries);
             } catch (final IllegalStateException e) {
                 LOG.debug("{} cannot read a record: {}", store.config().selfName(), e.getMessage());
             }

@@ -36,7 +36,7 @@ public final class PurgeSteps {
         final List<PeerEntry> held = new ArrayList<>();
         for (final PeerEntry state : states) {
             try {
-                store.lookUp(List.of(state), held);
+                store.readOne(state.key(), false, held);
                 if (state.tombstone()) {
                     addYoungPromise(state, floor, held);
                 }
@@ -50,12 +50,11 @@ public final class PurgeSteps {
 
     /** Call it after the state is read: a prepare that has read an older state has stored its promise before that. */
     public void addYoungPromise(final PeerEntry state, final long floor, final List<PeerEntry> held) {
-        final List<PeerEntry> promise = new ArrayList<>(1);
-        store.lookUp(
-                List.of(new PeerEntry(
-                        AtomicNames.promiseOf(AtomicNames.keyOf(state.key())), true, 0, 0, state.value())),
-                promise);
-        promise.stream().filter(found -> !mayPurge(found, floor)).forEach(held::add);
+        final int count = held.size();
+        store.readOne(AtomicNames.promiseOf(AtomicNames.keyOf(state.key())), false, held);
+        if (held.size() > count && mayPurge(held.get(count), floor)) {
+            held.remove(count);
+        }
     }
 
     /** Does not wait: the next purge asks for them. */
