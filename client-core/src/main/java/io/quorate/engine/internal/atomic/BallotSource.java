@@ -71,4 +71,10 @@ final class BallotSource {
     private Version ballotOf(final long timestamp, final HybridLogicalClock clock) {
         return Ballots.of(timestamp, clock.writerId() ^ salt);
     }
+
+    /** False also if that client has since become another writer. */
+    static boolean isOfClient(final Version step, final long writerId) {
+        return (Ballots.writerOf(step) | EARLIER_WRITER)
+                == (Ballots.of(0, writerId).writerId() | EARLIER_WRITER);
+    }
 }

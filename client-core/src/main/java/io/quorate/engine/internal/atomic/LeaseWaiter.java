@@ -68,9 +68,6 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
     /** A failed wait gives its clean-up this long, since the caller may close the client next. */
     private static final long CLEAN_UP_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Behind so many others, a waiter does not read the queue at every handover. */
-    private static final int FAR_BACK = 4;
-
     /** Whether work under another lease has begun this wait. */
     final boolean isOfWork;
 
@@ -163,12 +160,33 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
             return;
         }
         final Operation queue = read(queueKey);
-        if (calls.hadValue(queueKey)) {
-            then(read(key), lease -> onLease(lease, queue), this::onError);
-        } else {
+        if (!calls.hadValue(queueKey)) {
             queue.onEnd(ended -> calls.resumeLast());
             claimUnlessQueued(queue);
+        } else if (leftNs() - timeoutNs() > graceNs()) {
+            then(queue, found -> onFirstQueue(queue, found), error -> readLeaseWith(queue));
+        } else {
+            readLeaseWith(queue);
         }
+    }
+
+    /** Behind other waiters, it joins whatever the lease holds. Without any, its claim reads the lease too. */
+    private void onFirstQueue(final Operation queue, final Verdict found) {
+        if (LeaseQueue.isEmpty(found)) {
+            claimUnlessQueued(queue);
+            return;
+        }
+        onQueue(found);
+        if (ahead().isEmpty() || !hasTimeToJoin()) {
+            readLeaseWith(queue);
+        } else {
+            group().noteClocks(found);
+            keepWaiting();
+        }
+    }
+
+    private void readLeaseWith(final Operation queue) {
+        then(read(key), lease -> onLease(lease, queue), this::onError);
     }
 
     // ---- within its group
@@ -285,9 +303,9 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
         } else if (standing == Standing.NO_QUEUE || (standing == Standing.QUEUED && ahead().isEmpty())) {
             claim();
         } else if (standing == Standing.QUEUED
-                && ahead().size() >= FAR_BACK
+                && position().isFarFromItsTurn()
                 && leftNs() > 0
-                && vacancy().isHandover(graceNs())) {
+                && !vacancy().isLate(graceNs())) {
             // The next holder's ID will tell its place.
             pause();
         } else {
@@ -384,7 +402,13 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
                                 join,
                                 queue -> {
                                     onQueue(queue);
-                                    poll();
+                                    if (hasPlace()
+                                            && leftNs() > 0
+                                            && LeasePace.mayPauseFirst(ahead().size(), calls.roundTripNs())) {
+                                        pause();
+                                    } else {
+                                        poll();
+                                    }
                                 },
                                 error -> {
                                     onQueueError(error);
@@ -408,7 +432,7 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
         final long nowNs = env.nowNs();
         pace = Objects.requireNonNullElseGet(pace, LeasePace::new);
         final long pauseNs =
-                pace.pauseNs(ahead().size(), nowNs - position().holderSinceNs(), nowNs, calls.roundTripNs());
+                pace.pauseNs(position().turnsAhead(), nowNs - position().holderSinceNs(), nowNs, calls.roundTripNs());
         if (hint != null && hint.take()) {
             pauseFor(0, this::poll);
             return;
@@ -439,7 +463,7 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
     }
 
     private void pollAfter(final long pauseNs) {
-        pauseFor(Math.min(pauseNs - Math.floorMod(env.random(), pauseNs / 2 + 1), leftNs()), this::poll);
+        pauseFor(Math.min(LeasePace.jittered(pauseNs, env.random()), leftNs()), this::poll);
     }
 
     private void pauseFor(final long delayNs, final Runnable next) {

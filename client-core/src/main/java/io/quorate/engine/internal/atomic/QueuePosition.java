@@ -3,6 +3,7 @@ package io.quorate.engine.internal.atomic;
 import io.quorate.engine.internal.atomic.LeaseQueue.Place;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Verdict;
+import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -28,11 +29,22 @@ final class QueuePosition {
         NO_QUEUE
     }
 
+    /** Behind so many others, a waiter does not read the queue at every handover. */
+    private static final int FAR_BACK = 4;
+
     private final UUID id;
     private final List<Place> ahead = new ArrayList<>();
     private Standing standing = Standing.OUTSIDE;
     private @Nullable UUID holder;
     private long holderSinceNs;
+
+    /** How many of those ahead seem to have had their turns, since the client of the last has released the lease. It only paces the reads. */
+    private int served;
+
+    private boolean isFree;
+
+    /** Whether the last two reads have found the lease free, and no sign that the queue has moved. */
+    private boolean isStalled;
 
     QueuePosition(final UUID id, final long nowNs) {
         this.id = id;
@@ -80,11 +92,34 @@ final class QueuePosition {
         }
         ahead.subList(0, index + 1).clear();
         dropExpired(lease.found().nowMs());
+        final int before = served;
+        served = held == null ? placesUpToClientOf(lease.found().lastChange()) : 0;
+        isStalled = held == null && isFree && served <= before;
+        isFree = held == null;
+    }
+
+    private int placesUpToClientOf(final Version release) {
+        for (int place = 0; place < ahead.size(); place++) {
+            if (BallotSource.isOfClient(release, ahead.get(place).id().getMostSignificantBits())) {
+                return place + 1;
+            }
+        }
+        return 0;
+    }
+
+    int turnsAhead() {
+        return ahead.size() - served;
+    }
+
+    /** For a lease that was just released: whether the queue would only tell that others come first. */
+    boolean isFarFromItsTurn() {
+        return !isStalled && (served == 0 ? ahead.size() >= FAR_BACK : turnsAhead() > 0);
     }
 
     /** The places are null if the queue's key holds something else. */
     void onQueue(final @Nullable List<Place> places, final long nowMs) {
         ahead.clear();
+        served = 0;
         if (places == null) {
             standing = Standing.NO_QUEUE;
             return;

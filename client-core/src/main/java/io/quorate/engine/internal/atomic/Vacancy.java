@@ -43,9 +43,6 @@ final class Vacancy {
     /** The latest change of the lease, if the last read has found it free. */
     private @Nullable Version lastChange;
 
-    /** Whether the read before that has found it free. */
-    private boolean wasFree;
-
     /** For how long it has been free by the cluster's clocks, which may be wrong. */
     private long absentNs;
 
@@ -81,15 +78,9 @@ final class Vacancy {
             // During an outage, the waiters ahead could not claim it either.
             freeNs += Math.min(sinceNs, graceNs / 2);
         }
-        wasFree = lastChange != null;
         lastChange = change;
         absentNs =
                 change == null ? 0 : TimeUnit.MILLISECONDS.toNanos(lease.found().absentMs());
-    }
-
-    /** Whether the lease is only between two holders, as far as the last two reads tell. */
-    boolean isHandover(final long graceNs) {
-        return !wasFree && !isLate(graceNs);
     }
 
     /** The longest pause after which a waiter still reacts in time. */
@@ -97,7 +88,7 @@ final class Vacancy {
         return graceNs / 2 - (lastChange == null ? 0 : Math.min(ageNs(), graceNs / LATE_SHARE));
     }
 
-    private boolean isLate(final long graceNs) {
+    boolean isLate(final long graceNs) {
         return ageNs() >= graceNs / LATE_SHARE;
     }
 

@@ -121,9 +121,14 @@ final class WaiterGroup {
     void onLease(final Verdict lease) {
         hasRead = true;
         hasDismissed = false;
-        readNs = env.nowNs();
-        readMs = lease.found().nowMs();
+        noteClocks(lease);
         joinFollowers();
+    }
+
+    /** The deadlines of places go by the cluster's time. */
+    void noteClocks(final Verdict read) {
+        readNs = env.nowNs();
+        readMs = read.found().nowMs();
     }
 
     void onError() {

@@ -135,6 +135,16 @@ final class CrowdedLeaseTest {
         assertTrue(new Rotation(new Crowd(5, 10, 100), 0, 0).turns > 100);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 0", "1, 1", "2, 1"})
+    void shouldHandOverInFewPhasesWhenEightClientsTakeShortTurns(final int roundTripMs, final int holdRoundTrips) {
+        final Crowd crowd = new Crowd(8, roundTripMs, 0);
+        final Rotation rotation = new Rotation(crowd, LONG_NS, holdRoundTrips);
+
+        assertTrue(phasesOf(crowd) <= 14L * rotation.turns, crowd::toString);
+        assertEquals(0, rotation.overtakes, crowd::toString);
+    }
+
     private static long phasesOf(final Crowd crowd) {
         return IntStream.range(0, crowd.clients.size())
                 .mapToLong(client -> crowd.count(client, Counter.ATOMIC_PHASES))
