@@ -6,6 +6,7 @@ import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.local.KeyState;
+import io.quorate.engine.internal.local.KeyWatches;
 import io.quorate.error.ClockSkewException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.near.NearCacheBuilder;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Near caches and watches of a plain key and an atomic one, amid the faults of one seed. */
@@ -49,6 +51,7 @@ final class NearSimulation {
     private final byte[] key;
     private final List<Write> writes = new ArrayList<>();
     private final Map<User, KeyState> watched = new LinkedHashMap<>();
+    private final Map<User, Throwable> watchErrors = new LinkedHashMap<>();
 
     private static final class Write {
         User writer;
@@ -121,15 +124,25 @@ final class NearSimulation {
 
     /** A ballot from the future fails every get that needs a round, until its time has come. */
     private boolean outlivesFutureBallots() {
-        final CompletableFuture<Verdict> round = Crowd.call(
-                watched.keySet().iterator().next().client.engine().part(AtomicEngine.class),
-                key,
-                Changes.SETTLE,
-                Crowd.TIMEOUT_NS);
-        cluster.await(2 * Crowd.TIMEOUT_NS, round::isDone);
+        final boolean isBlocked = watchErrors.values().stream().anyMatch(ClockSkewException.class::isInstance);
         cluster.moveAllClocks(TimeUnit.HOURS.toNanos(2));
-        return round.handle((verdict, error) -> error instanceof ClockSkewException)
-                .getNow(false);
+        return isBlocked;
+    }
+
+    private void watch(final User user) {
+        watched.put(user, null);
+        final Consumer<KeyState> onState = state -> {
+            watched.put(user, state);
+            watchErrors.remove(user);
+        };
+        user.client
+                .engine()
+                .part(KeyWatches.class)
+                .add(
+                        key,
+                        user.isAtomic,
+                        Crowd.TIMEOUT_NS,
+                        NearReader.handler(onState, error -> watchErrors.put(user, error)));
     }
 
     private void begin(final ClientProcess client) {
@@ -147,10 +160,7 @@ final class NearSimulation {
             repeat(client, stalenessNs / 8.0, cache::read);
             repeat(client, stalenessNs * 20.0, cache::invalidate);
             repeat(client, stalenessNs * random.logUniform(2, 20), () -> write(reader));
-            client.process().after(random.between(0, RUN_NS), () -> {
-                watched.put(reader, null);
-                NearReader.watch(client, key, isAtomic, state -> watched.put(reader, state));
-            });
+            client.process().after(random.between(0, RUN_NS), () -> watch(reader));
         }
     }
 
