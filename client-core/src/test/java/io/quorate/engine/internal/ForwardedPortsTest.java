@@ -146,6 +146,28 @@ class ForwardedPortsTest {
         assertServesAt(PORTS);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 30})
+    void shouldGoBackWhenItsTunnelsHaveLedToTheNamesakesForAWhile(final int secondsWithoutTunnels) {
+        serve(MEMBERS, MEMBERS, LOCAL);
+        start();
+        stop(PORTS);
+        serve(PORTS, MEMBERS, LOCAL);
+        runSeconds(120);
+        rig.put(Rig.KEY, "v").assertOk();
+        written.clear();
+
+        stop(PORTS);
+        runSeconds(secondsWithoutTunnels);
+        serve(PORTS.subList(0, 2), MEMBERS, REMOTE);
+        runSeconds(120);
+        rig.put(Rig.KEY, "v").assertOk();
+        forward();
+        runSeconds(120);
+
+        assertServesAt(PORTS);
+    }
+
     @Test
     void shouldKeepToItsClusterWhenTheFirstAnswerIsOfAFormerMember() {
         rig.seeds("laptop:4", "laptop:1", "laptop:2", "laptop:3");

@@ -144,7 +144,7 @@ final class ClusterChoice {
         return isConfirmed && history != null && state.epoch() < ring.epoch() && !isOfSameHistory(state);
     }
 
-    private static int countVoters(final Topology current, final @Nullable UUID of) {
+    static int countVoters(final Topology current, final @Nullable UUID of) {
         int count = 0;
         for (int i = 0; i < current.ring().nodeCount(); i++) {
             count += current.node(i).trust().votesIn(of) ? 1 : 0;

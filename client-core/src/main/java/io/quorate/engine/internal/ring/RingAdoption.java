@@ -57,6 +57,9 @@ final class RingAdoption {
     /** Whether an address from the ring has ever led to its member. If not, those addresses may mean other machines here. */
     private boolean isInsideNetwork;
 
+    /** The history that its forwarded ports led to first, once they have all led to another. */
+    private @Nullable UUID firstHistory;
+
     RingAdoption(
             final EngineConfig config,
             final CurrentReplication replication,
@@ -104,6 +107,13 @@ final class RingAdoption {
         } else if (!isInsideNetwork && (choice.isOfOtherHistory(state) || lacksKnownHistory(node, state))) {
             doubtSeedWithoutVote(state);
             return refuteNamesake(node, state, afterwards);
+        } else if (mustUseSeed(node)) {
+            final String problem = "node " + node.name()
+                    + " is used only at an address of the URL, since that has led to another cluster before"
+                    + ": restore its forwarded port, or restart this client";
+            node.trust().noteVote(null);
+            node.trust().refute(problem);
+            return problem;
         } else if (!isInsideNetwork && bringsUnbackedHistory(state)) {
             final String problem = "no address of the URL has confirmed the history of node " + node.name();
             node.trust().distrust(problem);
@@ -116,6 +126,24 @@ final class RingAdoption {
             }
         }
         return state.legacy() ? adoptLegacy(afterwards) : adoptQuorate(node, state, store, prepared, afterwards);
+    }
+
+    /** At the members' own addresses, it would never notice that its URL leads to the first cluster once more. */
+    private boolean mustUseSeed(final Node node) {
+        return isAway() && node.wasReached();
+    }
+
+    private boolean isAway() {
+        return firstHistory != null && !firstHistory.equals(choice.history());
+    }
+
+    /** Most addresses are enough, since a member of its first cluster may be down. */
+    private boolean leadsBack(final RingState state, final Topology current) {
+        return isAway()
+                && Objects.equals(firstHistory, ClusterChoice.historyOf(state))
+                && ClusterChoice.vouches(state)
+                && 2 * ClusterChoice.countVoters(current, firstHistory)
+                        > Math.min(config.seeds().size(), state.nodes().size());
     }
 
     /** If the first seed has told no history, the other seeds decide it, not whoever answers at the members' names. */
@@ -240,7 +268,8 @@ final class RingAdoption {
     }
 
     private boolean startsOver(final Node node, final RingState state, final Topology current) {
-        return (node.name().equals(state.selfName()) || !current.includes(node)) && choice.startsOver(state, current);
+        return (node.name().equals(state.selfName()) || !current.includes(node))
+                && (choice.startsOver(state, current) || leadsBack(state, current));
     }
 
     /** Whether a member with a vote has reported the ring in use. */
@@ -301,6 +330,12 @@ final class RingAdoption {
     private void startOver(final Node node, final RingState state, final List<Runnable> afterwards) {
         members.all().forEach(Node::startOver);
         if (choice.isOfOtherHistory(state)) {
+            if (firstHistory == null
+                    && !isInsideNetwork
+                    && choice.isConfirmed()
+                    && Objects.requireNonNull(topology.get()).ring().nodeCount() > 1) {
+                firstHistory = choice.history();
+            }
             final String text = "node " + node.name() + " belongs to a cluster of another history, "
                     + ClusterChoice.historyOf(state) + ", which this client uses from now on";
             afterwards.add(() -> listener.onConfigurationWarning(text));
@@ -418,7 +453,8 @@ final class RingAdoption {
             members.trusted(store);
             node.arrived(choice.history() == null || choice.isOfSameHistory(state));
             // The ring has no address for a node that has left.
-            isInsideNetwork |= node.wasReachedAtOwnAddress()
+            isInsideNetwork |= !isAway()
+                    && node.wasReachedAtOwnAddress()
                     && Objects.requireNonNull(topology.get()).includes(node);
         }
         return problem;
