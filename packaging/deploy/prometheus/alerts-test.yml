@@ -68,3 +68,72 @@ tests:
           - {labels: '{alertname="QuorateClusterOverloaded", instance="bad"}', value: 1}
           - {labels: '{alertname="QuorateRingUnhealthy", instance="bad"}', value: 1}
           - {labels: '{alertname="QuorateRepairsDropped", instance="app"}', value: 1}
+  # Three clusters lose a pod every ten minutes: one with N = 3, one of 0.7.0, and one with N = 5.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="quorate", namespace="three", node="0"}', values: "1x10 stale"}
+      - {series: 'quorate_node_ready{job="quorate", namespace="three", node="0"}', values: "1x10 stale"}
+      - {series: 'up{job="quorate", namespace="three", node="1"}', values: "1x20 stale"}
+      - {series: 'quorate_node_ready{job="quorate", namespace="three", node="1"}', values: "1x20 stale"}
+      - {series: 'up{job="quorate", namespace="three", node="2"}', values: "1x30 stale"}
+      - {series: 'quorate_node_ready{job="quorate", namespace="three", node="2"}', values: "1x30 stale"}
+      - {series: 'quorate_node_ring_members{job="quorate", namespace="three", node="2"}', values: "3x30 stale"}
+      - {series: 'quorate_node_ring_spare_replicas{job="quorate", namespace="three", node="2"}', values: "1x30 stale"}
+      - {series: 'up{job="quorate", namespace="old", node="0"}', values: "1x10 stale"}
+      - {series: 'quorate_node_ready{job="quorate", namespace="old", node="0"}', values: "1x10 stale"}
+      - {series: 'up{job="quorate", namespace="old", node="1"}', values: "1x20 stale"}
+      - {series: 'quorate_node_ready{job="quorate", namespace="old", node="1"}', values: "1x20 stale"}
+      - {series: 'up{job="quorate", namespace="old", node="2"}', values: "1x30 stale"}
+      - {series: 'quorate_node_ready{job="quorate", namespace="old", node="2"}', values: "1x30 stale"}
+      - {series: 'quorate_node_ring_members{job="quorate", namespace="old", node="2"}', values: "3x30 stale"}
+      - {series: 'up{job="quorate", namespace="five", node="0"}', values: "1x10 stale"}
+      - {series: 'quorate_node_ready{job="quorate", namespace="five", node="0"}', values: "1x10 stale"}
+      - {series: 'up{job="quorate", namespace="five", node="1"}', values: "1x20 stale"}
+      - {series: 'quorate_node_ready{job="quorate", namespace="five", node="1"}', values: "1x20 stale"}
+      - {series: 'up{job="quorate", namespace="five", node="2"}', values: "1x30 stale"}
+      - {series: 'quorate_node_ready{job="quorate", namespace="five", node="2"}', values: "1x30 stale"}
+      - {series: 'up{job="quorate", namespace="five", node="3"}', values: "1x40 stale"}
+      - {series: 'quorate_node_ready{job="quorate", namespace="five", node="3"}', values: "1x40 stale"}
+      - {series: 'up{job="quorate", namespace="five", node="4"}', values: "1x50 stale"}
+      - {series: 'quorate_node_ready{job="quorate", namespace="five", node="4"}', values: "1x50 stale"}
+      - {series: 'quorate_node_ring_members{job="quorate", namespace="five", node="4"}', values: "5x50 stale"}
+      - {series: 'quorate_node_ring_spare_replicas{job="quorate", namespace="five", node="4"}', values: "2x50 stale"}
+    promql_expr_test:
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 19m
+        exp_samples:
+          - {labels: '{alertname="QuorateNodeMissing", namespace="three"}', value: 1}
+          - {labels: '{alertname="QuorateNodeMissing", namespace="old"}', value: 1}
+          - {labels: '{alertname="QuorateNodeMissing", namespace="five"}', value: 1}
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 23m
+        exp_samples:
+          - {labels: '{alertname="QuorateNodeMissing", namespace="three"}', value: 1}
+          - {labels: '{alertname="QuorateNodeMissing", namespace="old"}', value: 1}
+          - {labels: '{alertname="QuorateNodeMissing", namespace="five"}', value: 1}
+          - {labels: '{alertname="QuorateQuorumLost", namespace="three"}', value: 1}
+          - {labels: '{alertname="QuorateQuorumLost", namespace="old"}', value: 1}
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 33m
+        exp_samples:
+          - {labels: '{alertname="QuorateClusterGone", namespace="three"}', value: 1}
+          - {labels: '{alertname="QuorateClusterGone", namespace="old"}', value: 1}
+          - {labels: '{alertname="QuorateNodeMissing", namespace="five"}', value: 1}
+          - {labels: '{alertname="QuorateQuorumLost", namespace="five"}', value: 1}
+  # A slow disk, where one request in 1,000 is an atomic write.
+  - interval: 1m
+    input_series:
+      - {series: 'quorate_node_requests_seconds_bucket{node="a", request="read", outcome="answered", le="0.1"}', values: "0+100000x30"}
+      - {series: 'quorate_node_requests_seconds_bucket{node="a", request="read", outcome="answered", le="1.0"}', values: "0+100000x30"}
+      - {series: 'quorate_node_requests_seconds_bucket{node="a", request="read", outcome="answered", le="+Inf"}', values: "0+100000x30"}
+      - {series: 'quorate_node_requests_seconds_bucket{node="a", request="accept", outcome="answered", le="0.1"}', values: "0+0x30"}
+      - {series: 'quorate_node_requests_seconds_bucket{node="a", request="accept", outcome="answered", le="1.0"}', values: "0+100x30"}
+      - {series: 'quorate_node_requests_seconds_bucket{node="a", request="accept", outcome="answered", le="+Inf"}', values: "0+100x30"}
+    promql_expr_test:
+      - expr: count by (alertname, node) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="QuorateNodeSlow", node="a"}', value: 1}

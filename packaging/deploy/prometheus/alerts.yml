@@ -9,6 +9,31 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer"
           description: "Each key has one replica less. If a second node fails, keys on both lose their quorum."
+      # An evicted pod leaves the targets, so these three go by what the other nodes report. Job and namespace tell clusters apart.
+      - alert: QuorateNodeMissing
+        expr: max by (job, namespace) (quorate_node_ring_members) - count by (job, namespace) (quorate_node_ready) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} of the members do not report"
+          description: "'quorate ring' shows whether they run. Look for pods that are evicted or pending."
+      # Nodes before 0.8.0 count as having one spare replica.
+      - alert: QuorateQuorumLost
+        expr: >
+          max by (job, namespace) (quorate_node_ring_members) - sum by (job, namespace) (quorate_node_ready)
+          > (max by (job, namespace) (quorate_node_ring_spare_replicas) or group by (job, namespace) (quorate_node_ready))
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} of the members are gone or not ready"
+          description: "Keys that have most of their replicas on them have no quorum. 'quorate ring' names the members: start them."
+      - alert: QuorateClusterGone
+        expr: group by (job, namespace) (max_over_time(quorate_node_ready[1d])) unless group by (job, namespace) (quorate_node_ready)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node of {{ $labels.job }} reports any more"
+          description: "Start the nodes. If the cluster was removed on purpose, silence this for a day."
       - alert: QuorateNodeNotReady
         expr: quorate_node_ready == 0
         for: 15m
@@ -74,13 +99,16 @@ groups:
         annotations:
           summary: "{{ $labels.node }} refuses all atomic writes for another {{ $value | humanizeDuration }}"
           description: "Its clock was set back. 'quorate ring' names the step: see docs/mistakes.md."
+      # Writes also count by themselves, or many reads from memory would hide a slow disk.
       - alert: QuorateNodeSlow
         expr: >
           histogram_quantile(0.99, sum by (node, le) (rate(quorate_node_requests_seconds_bucket{outcome="answered"}[5m]))) > 0.1
+          or histogram_quantile(0.99, sum by (node, le)
+          (rate(quorate_node_requests_seconds_bucket{outcome="answered", request=~"store|prepare|queued_prepare|accept"}[5m]))) > 0.1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "One in 100 requests to {{ $labels.node }} takes {{ $value | humanizeDuration }} or longer"
+          summary: "One in 100 requests or writes to {{ $labels.node }} takes {{ $value | humanizeDuration }} or longer"
           description: "Look at the disk, garbage collections and the processor of the node."
       - alert: QuorateCertificateExpires
         expr: quorate_node_certificate_remaining_seconds < 14 * 24 * 3600

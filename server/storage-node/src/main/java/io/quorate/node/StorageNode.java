@@ -568,7 +568,17 @@ public final class StorageNode implements AutoCloseable {
                         "quorate.node.ring.members",
                         null,
                         "Members of the ring that the node reports.",
-                        () -> ring.state().nodes().size()));
+                        () -> ring.state().nodes().size()),
+                NodeMeter.gauge(
+                        "quorate.node.ring.spare.replicas",
+                        null,
+                        "How many replicas of a key can be absent while it keeps a majority.",
+                        this::spareReplicas));
+    }
+
+    private int spareReplicas() {
+        final int replicas = config.placement().replicationFactor();
+        return Math.max(0, Math.min(replicas, ring.state().nodes().size()) - (replicas / 2 + 1));
     }
 
     /** Refuses further requests and closes the engine. All requests must have been answered before. Idempotent. */

@@ -142,6 +142,7 @@ class MonitoringIT {
             for (int i = 0; i < 100; i++) {
                 client.put("key" + i, "value");
                 client.get("key" + i);
+                client.atomic().put("key" + i, "value");
             }
             final List<String> filled = new ArrayList<>();
             for (final Map.Entry<String, String> query : empty.entrySet()) {

@@ -136,4 +136,26 @@ class DashboardTest {
         }
         assertEquals(new TreeSet<>(defined), used);
     }
+
+    @Test
+    void shouldShowItsLatencyWhenNodesCountAKindOfRequest() throws IOException {
+        final String source =
+                Files.readString(Project.file("server/node-metrics/src/main/java/io/quorate/monitor/NodeMeters.java"));
+        final List<String> kinds = firstGroups(
+                "\"(\\w+)\"", firstGroups("KINDS = \\{([^}]+)", source).get(0));
+        final String shown =
+                String.join("|", firstGroups("requests_seconds_bucket\\{[^}]*request=~\"([^\"]+)", panels.toString()));
+
+        assertTrue(kinds.contains("accept"));
+        assertEquals(
+                List.of(), kinds.stream().filter(kind -> !kind.matches(shown)).toList());
+    }
+
+    private static List<String> firstGroups(final String regex, final String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
 }
