@@ -4,9 +4,12 @@ import io.quorate.QuorateClient;
 import io.quorate.engine.NodeStatus;
 import io.quorate.load.cli.option.ClockCheck;
 import io.quorate.load.cli.option.ConnectionOptions;
+import io.quorate.load.cli.option.FailureTolerance;
 import io.quorate.load.cli.option.NodeStatuses;
+import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.load.cli.option.TransportKind;
 import io.quorate.ring.NodeSpace;
+import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.NodeCommits;
 import io.quorate.transport.grpc.NodeReport;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<String, NodeSpace> redisSpace) {
 
     static MemberView of(final QuorateClient client, final ConnectionOptions reach) throws InterruptedException {
-        final List<NodeStatus> nodes = NodeStatuses.sorted(client.nodes());
+        final List<NodeStatus> nodes = NodeStatuses.sorted(withoutDeadTunnels(client));
         if (reach.transportKind() == TransportKind.REDIS) {
             return new MemberView(nodes, Map.of(), reach.redisServers().usage(NodeStatuses.reachable(nodes)));
         }
@@ -33,6 +36,29 @@ record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<S
             return new MemberView(
                     nodes, NodeReport.ask(transport, NodeStatuses.reachable(nodes), reach.dialTimeout()), Map.of());
         }
+    }
+
+    /** While a member is down, an address that leads nowhere may be its forwarded port. It would then show twice. */
+    private static List<NodeStatus> withoutDeadTunnels(final QuorateClient client) {
+        final RingSnapshot ring = TargetCluster.of(client).ring();
+        final boolean lacksMember =
+                TargetCluster.membersOf(client).stream().anyMatch(node -> !NodeStatuses.isUsable(node));
+        return client.nodes().stream()
+                .filter(node -> !lacksMember || node.connected() || ring.indexOf(node.name()) >= 0)
+                .toList();
+    }
+
+    boolean shows(final NodeStatus node) {
+        return nodes.stream().anyMatch(shown -> shown.name().equals(node.name()));
+    }
+
+    FailureTolerance toleranceOf(final RingSnapshot ring) {
+        return new FailureTolerance(
+                ring,
+                nodes.stream()
+                        .filter(node -> !NodeStatuses.isUsable(node) && ring.indexOf(node.name()) >= 0)
+                        .map(NodeStatus::name)
+                        .toList());
     }
 
     NodeCommits.Build buildOf(final NodeStatus node) {

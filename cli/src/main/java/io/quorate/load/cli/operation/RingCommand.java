@@ -167,7 +167,11 @@ public final class RingCommand implements Callable<Integer> {
         if (reach.transportKind() != TransportKind.REDIS) {
             printBuilds(out, members);
         }
-        printZones(out, TargetCluster.of(client).ring());
+        printZones(out, members, TargetCluster.of(client).ring());
+        NodeStatuses.sorted(client.nodes()).stream()
+                .filter(node -> !members.shows(node))
+                .forEach(node -> out.println("address  " + node.name() + "  leads to no node"
+                        + (node.lastProblem() == null ? "" : ": " + OptionNames.in(node.lastProblem()))));
         ClientAccess.callsOf(client)
                 .engine()
                 .part(RingManager.class)
@@ -175,8 +179,8 @@ public final class RingCommand implements Callable<Integer> {
                 .forEach((name, warning) -> out.println("limits   " + name + "  " + warning));
     }
 
-    private static void printZones(final PrintWriter out, final RingSnapshot ring) {
-        final FailureTolerance tolerance = new FailureTolerance(ring);
+    private static void printZones(final PrintWriter out, final MemberView members, final RingSnapshot ring) {
+        final FailureTolerance tolerance = members.toleranceOf(ring);
         if (tolerance.hasZones()) {
             ring.nodes()
                     .forEach(node -> out.println(

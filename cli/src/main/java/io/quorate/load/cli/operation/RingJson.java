@@ -32,7 +32,7 @@ final class RingJson {
         final RingSnapshot placement = TargetCluster.of(client).ring();
         view.nodes().forEach(node -> members.add(memberOf(node, view, placement)));
         ring.add("members", members);
-        final FailureTolerance tolerance = new FailureTolerance(placement);
+        final FailureTolerance tolerance = view.toleranceOf(placement);
         ring.addProperty("survivesZoneLoss", tolerance.hasZones() ? tolerance.survivesAZone() : null);
         if (key != null) {
             final Explanation placed = client.explain(key);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.Cli;
 import io.quorate.redis.TestRedis;
+import io.quorate.testkit.internal.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ final class ZonesTest {
     @TempDir
     private Path temp;
 
+    private final List<Integer> ports = Ports.take(4);
     private final List<TestRedis> servers = new ArrayList<>();
 
     @AfterEach
@@ -34,8 +36,15 @@ final class ZonesTest {
         servers.forEach(TestRedis::close);
     }
 
+    /** Even a dry run dials the members. */
+    private String onLoopback(final String text) {
+        return Pattern.compile("([a-d]):1")
+                .matcher(text)
+                .replaceAll(name -> "127.0.0.1:" + ports.get(name.group(1).charAt(0) - 'a'));
+    }
+
     private Cli.Result cluster(final String line) {
-        return Cli.run(("cluster " + line + " --ring=file:" + temp.resolve("ring.json")).split(" ", -1));
+        return Cli.run(("cluster " + onLoopback(line) + " --ring=file:" + temp.resolve("ring.json")).split(" ", -1));
     }
 
     @ParameterizedTest
@@ -64,7 +73,7 @@ final class ZonesTest {
 
         final Cli.Result result = cluster(change + " --dry-run").expect(0, "");
 
-        assertTrue(Pattern.compile(warning).matcher(result.err()).find(), result::toString);
+        assertTrue(Pattern.compile(onLoopback(warning)).matcher(result.err()).find(), result::toString);
     }
 
     @Test
@@ -110,6 +119,9 @@ final class ZonesTest {
                 assertEquals("atomic", client.atomic().get("k" + number).text());
             });
         }
+        Cli.run("ring", target)
+                .expect(0, "zones    about 100.0% of the keys have no quorum, or may lose it.*until these");
+        Cli.run("ring", target, "--json").expect(0, "\"survivesZoneLoss\":false");
         Cli.run("export", target).expect(0, "100 plain keys and 100 atomic keys");
     }
 }

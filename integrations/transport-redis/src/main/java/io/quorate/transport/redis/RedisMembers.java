@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +111,54 @@ public final class RedisMembers {
         }
     }
 
+    /**
+     * Makes the checks of a change, and changes nothing.
+     *
+     * @param seeds some of the present members
+     * @param change what to change
+     * @param zones the members that move to other zones
+     * @return lines that tell who answers, who is new, and whether the change would be refused
+     * @throws InterruptedException if the thread is interrupted
+     * @since 0.8.0
+     */
+    public List<String> check(
+            final Collection<NodeDescriptor> seeds, final Change change, final Map<NodeDescriptor, String> zones)
+            throws InterruptedException {
+        final List<String> lines = new ArrayList<>();
+        try (Operator operator = new Operator(options)) {
+            final Marker newest = newestOf(operator, seeds);
+            final RingState before = newest.requireRing();
+            final List<NodeDescriptor> members = rezoned(membersAfter(newest, change), zones);
+            final Survey present = Survey.of(operator, before.nodes());
+            final List<NodeDescriptor> answering =
+                    present.servers().stream().map(Server::node).toList();
+            addLine(lines, "answer", answering);
+            addLine(lines, "do not answer", without(before.nodes(), answering));
+            addLine(lines, "new in the ring", without(members, before.nodes()));
+            ringOf(before, members, epochFor(members, newest, present.markers(), change.isResumed()))
+                    .plan(operator, without(members, change.skipped()), durability, options, env);
+            lines.add("quorums: no key loses them, but all operations wait while keys move");
+        } catch (final IOException | IllegalArgumentException refusal) {
+            lines.add("would fail: " + refusal.getMessage());
+        }
+        return lines;
+    }
+
+    private static void addLine(final List<String> lines, final String title, final List<NodeDescriptor> nodes) {
+        if (!nodes.isEmpty()) {
+            lines.add(nodes.stream().map(NodeDescriptor::name).collect(Collectors.joining(", ", title + ": ", "")));
+        }
+    }
+
+    private static List<NodeDescriptor> without(final List<NodeDescriptor> nodes, final List<NodeDescriptor> others) {
+        return nodes.stream().filter(node -> !isAmong(others, node)).toList();
+    }
+
+    private RedisRing ringOf(final RingState before, final List<NodeDescriptor> members, final long epoch) {
+        final RingFingerprint settings = RingFingerprint.parse(Objects.requireNonNull(before.fingerprintText()));
+        return new RedisRing(members, placementOf(settings), settings.linearizablePuts(), epoch, env);
+    }
+
     private static List<NodeDescriptor> rezoned(
             final List<NodeDescriptor> members, final Map<NodeDescriptor, String> zones) {
         final List<NodeDescriptor> after = new ArrayList<>(members);
@@ -131,19 +180,11 @@ public final class RedisMembers {
             final List<NodeDescriptor> skipped,
             final Consumer<String> progress)
             throws IOException, InterruptedException {
-        final RingFingerprint settings = RingFingerprint.parse(Objects.requireNonNull(before.fingerprintText()));
-        final RedisRing ring = new RedisRing(members, placementOf(settings), settings.linearizablePuts(), epoch, env);
+        final RedisRing ring = ringOf(before, members, epoch);
         if (epoch > before.epoch()) {
             progress.accept("moving the keys; operations wait or time out until that is done");
         }
-        ring.write(
-                        operator,
-                        members.stream()
-                                .filter(member -> !isAmong(skipped, member))
-                                .toList(),
-                        durability,
-                        options,
-                        env)
+        ring.write(operator, without(members, skipped), durability, options, env)
                 .forEach(progress);
         progress.accept("epoch " + epoch + " has the members "
                 + String.join(",", members.stream().map(NodeDescriptor::name).toList()));

@@ -128,6 +128,25 @@ public final class RedisRing {
             final RedisTransportOptions options,
             final Env env)
             throws IOException, InterruptedException {
+        final Plan plan = plan(operator, servers, durability, options, env);
+        warnOfLateBootstrap(plan.plain().change());
+        for (final Server server : plan.fresh()) {
+            server.claim(StoreId.draw(server.info(), durability, env), state, plan.facts());
+        }
+        return move(plan.plain(), plan.atomic(), plan.plain().change(), plan.placed());
+    }
+
+    /** {@code fresh} are the servers that get a store with these facts. */
+    record Plan(List<Server> fresh, @Nullable Facts facts, PlainMove plain, AtomicMove atomic, Placement placed) {}
+
+    /** Makes every check, and changes no server. */
+    Plan plan(
+            final Operator operator,
+            final Collection<NodeDescriptor> servers,
+            final RedisDurability durability,
+            final RedisTransportOptions options,
+            final Env env)
+            throws IOException, InterruptedException {
         final List<Server> given = new ArrayList<>();
         for (final OperatorLink link : servers.stream().map(operator::dial).toList()) {
             final Server server = new Server(link);
@@ -152,11 +171,7 @@ public final class RedisRing {
         final AtomicMove atomic = AtomicMove.plan(change);
         final PlainMove plain = PlainMove.plan(change, facts);
         requirePrefix(plain.sources().isEmpty() ? atomic.sources() : plain.sources(), prefix, env);
-        warnOfLateBootstrap(change);
-        for (final Server server : fresh) {
-            server.claim(StoreId.draw(server.info(), durability, env), state, facts);
-        }
-        return move(plain, atomic, change, new Placement(state, placement, prefix));
+        return new Plan(fresh, facts, plain, atomic, new Placement(state, placement, prefix));
     }
 
     /** Not an error, because programs may bootstrap at any epoch. */

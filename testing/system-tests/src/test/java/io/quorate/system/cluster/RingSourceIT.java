@@ -111,7 +111,8 @@ class RingSourceIT {
             assertTrue(dry.out().startsWith("moves " + names.get(2) + " to zone c"), dry::toString);
             assertEquals(first, source.read());
 
-            try (Program adding = Program.start(temp, "cluster", "add", "--ring", ring, "--zone=c", "127.0.0.1:1")) {
+            try (Program adding =
+                    Program.start(temp, "cluster", "add", "--ring", ring, "--force", "--zone=c", "127.0.0.1:1")) {
                 adding.awaitOut("waits");
                 adding.kill();
             }

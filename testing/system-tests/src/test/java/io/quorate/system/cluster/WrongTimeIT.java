@@ -2,13 +2,16 @@ package io.quorate.system.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
+import io.quorate.redis.TestRedis;
 import io.quorate.system.NodeProcesses;
+import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.Installed;
 import java.io.BufferedReader;
@@ -16,7 +19,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -53,7 +58,9 @@ final class WrongTimeIT {
 
     @AfterEach
     void stop() {
-        nodes.close();
+        if (nodes != null) {
+            nodes.close();
+        }
     }
 
     @Test
@@ -178,6 +185,51 @@ final class WrongTimeIT {
         assertSays(0, "value", run("get plain"));
         nodes.kill(2);
         assertSays(0, "42", run("atomic increment counter"));
+    }
+
+    @Test
+    @Tag("full")
+    void shouldTakePutsAfterAPurgeWhenOneRedisServerWasAhead() throws Exception {
+        final String[] durable = {"--appendonly", "yes", "--appendfsync", "always"};
+        try (TestRedis wrong = TestRedis.start(durable);
+                TestRedis right = TestRedis.start(durable);
+                TestRedis absent = TestRedis.start(durable)) {
+            url = "quorate+redis://" + wrong.address() + "," + right.address() + "," + absent.address()
+                    + "?timeout=10s&dial-timeout=30s";
+            assertSays(0, "a member", run("redis init"));
+            wrong.kill();
+            try (ServerProcess ahead = startAhead(wrong, durable)) {
+                assertSays(0, "", run("ring --wait-healthy=1m"));
+                absent.kill();
+                assertNotEquals(0, runAt("+60m", "put price failed").exitCode());
+                ahead.kill();
+            }
+            wrong.restart();
+            absent.restart();
+            Poll.until("the put is hidden", () -> run("put price new").exitCode() == 1);
+
+            assertSays(0, "purged", run("purge price"));
+
+            assertSays(0, "put version", run("put price new"));
+            assertSays(0, "new", run("get price"));
+        }
+    }
+
+    private ServerProcess startAhead(final TestRedis stopped, final String... options) throws Exception {
+        final List<String> command = new ArrayList<>(List.of("env"));
+        at("+60m").forEach((name, value) -> command.add(name + "=" + value));
+        // Redis's own allocator does not work under faketime.
+        command.add("LD_PRELOAD=" + library + " libc.so.6");
+        command.addAll(List.of(
+                "redis-server",
+                "--bind",
+                "127.0.0.1",
+                "--port",
+                Integer.toString(stopped.port()),
+                "--dir",
+                stopped.folder().toString()));
+        command.addAll(List.of(options));
+        return ServerProcess.start(stopped.port(), command, temp.resolve("ahead.log"));
     }
 
     private void start(final Map<String, String> environment) throws Exception {

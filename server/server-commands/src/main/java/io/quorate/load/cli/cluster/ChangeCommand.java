@@ -12,7 +12,10 @@ import io.quorate.ringsource.RingSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Mixin;
@@ -26,6 +29,7 @@ abstract class ChangeCommand implements Callable<Integer> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeCommand.class);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
+    private static final Set<String> OWN_OPTIONS = Set.of("--dry-run", "--stopped", "--force", "--weight");
 
     @Spec
     CommandSpec spec;
@@ -53,6 +57,10 @@ abstract class ChangeCommand implements Callable<Integer> {
      * @throws InterruptedException if the thread is interrupted
      */
     abstract void run(RingState ring, ChangeDriver driver) throws InterruptedException;
+
+    boolean isForced() {
+        return false;
+    }
 
     final boolean isDryRun() {
         return dryRun;
@@ -89,6 +97,21 @@ abstract class ChangeCommand implements Callable<Integer> {
         }
     }
 
+    /** Those that another change needs too, as typed: how to reach the cluster, and the new member's zone. */
+    private String optionsForAdvice() {
+        return spec.commandLine().getParseResult().matchedOptionsSet().stream()
+                .filter(option -> !OWN_OPTIONS.contains(option.longestName()))
+                .flatMap(option -> option.arity().max() == 0
+                        ? Stream.of(option.longestName())
+                        : option.originalStringValues().stream()
+                                .map(value -> option.longestName() + "=" + forShell(value)))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String forShell(final String value) {
+        return value.matches("[\\w:/.,-]+") ? value : "'" + value.replace("'", "'\\''") + "'";
+    }
+
     private int drive() throws InterruptedException {
         try (RingSource ringSource = source.open();
                 MemberFinder members = access.open(ringSource, ANSWER_TIMEOUT)) {
@@ -101,7 +124,7 @@ abstract class ChangeCommand implements Callable<Integer> {
                     new ChangeDriver(
                             ringSource,
                             members::find,
-                            stopped,
+                            new ChangeCheck.Terms(stopped, isForced(), optionsForAdvice()),
                             spec.commandLine().getOut()));
             return ExitCode.OK;
         } catch (final IOException e) {

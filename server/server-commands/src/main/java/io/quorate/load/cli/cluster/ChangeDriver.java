@@ -32,7 +32,7 @@ final class ChangeDriver {
 
     private final RingSource source;
     private final Function<Collection<NodeDescriptor>, Map<String, MemberAnswer>> finder;
-    private final boolean leavingAreStopped;
+    private final ChangeCheck.Terms terms;
     private final PrintWriter out;
     private final Semaphore ringChanges = new Semaphore(0);
 
@@ -44,11 +44,11 @@ final class ChangeDriver {
     ChangeDriver(
             final RingSource source,
             final Function<Collection<NodeDescriptor>, Map<String, MemberAnswer>> finder,
-            final boolean leavingAreStopped,
+            final ChangeCheck.Terms terms,
             final PrintWriter out) {
         this.source = source;
         this.finder = finder;
-        this.leavingAreStopped = leavingAreStopped;
+        this.terms = terms;
         this.out = out;
         source.watch(ringChanges::release);
     }
@@ -89,20 +89,36 @@ final class ChangeDriver {
                 awaitServed(ring);
                 return;
             } else {
-                step = begin(ring, MemberChange.step(ring, after));
+                final RingState begun = tryBegin(ring, MemberChange.step(ring, after));
+                step = begun == null ? step : begun;
             }
         }
     }
 
-    private RingState begin(final RingState ring, final List<NodeDescriptor> members) throws InterruptedException {
+    /** Returns null if the step has to wait, with nothing published. */
+    private @Nullable RingState tryBegin(final RingState ring, final List<NodeDescriptor> members)
+            throws InterruptedException {
         final RingState changing = changing(ring, members);
-        // Fails if a node serves a newer ring than the source.
-        if (served(ring).isEmpty() && missing.values().stream().anyMatch(answer -> answer.stranger() != null)) {
-            throw new CommandFailure(ExitCode.FAILED, "no member answers, and nothing was changed" + causes());
+        final ChangeCheck check = check(ring, members);
+        final String obstacle = check.obstacle();
+        if (obstacle != null) {
+            printIfNew("waits before it " + MemberChange.describe(ring.nodes(), members) + ", with nothing published: "
+                    + obstacle + causes());
+            pause();
+            return null;
         }
         printIfNew(MemberChange.describe(ring.nodes(), members));
         publish(changing);
         return changing;
+    }
+
+    /** Asks the members. Fails if they are not those of this source. */
+    ChangeCheck check(final RingState ring, final List<NodeDescriptor> members) throws InterruptedException {
+        final Map<String, RingState> served = served(ring);
+        if (served.isEmpty() && missing.values().stream().anyMatch(answer -> answer.stranger() != null)) {
+            throw new CommandFailure(ExitCode.FAILED, "no member answers, and nothing was changed" + causes());
+        }
+        return new ChangeCheck(ring, members, served, terms);
     }
 
     /** Returns the ring that begins a change; a usage error if the change is not allowed. */
@@ -125,7 +141,7 @@ final class ChangeDriver {
     private RingState awaitEnd(final RingState changing) throws InterruptedException {
         RingState ring = changing;
         while (ring.epoch() == changing.epoch()) {
-            final List<String> waiting = MemberChange.waitsFor(ring, served(ring), leavingAreStopped);
+            final List<String> waiting = MemberChange.waitsFor(ring, served(ring), terms.leavingAreStopped());
             if (waiting.isEmpty()) {
                 publish(MemberChange.finish(ring, System.currentTimeMillis()));
             } else {

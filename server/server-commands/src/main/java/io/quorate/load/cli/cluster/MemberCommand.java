@@ -1,6 +1,7 @@
 package io.quorate.load.cli.cluster;
 
 import io.quorate.load.cli.members.PlacementWarnings;
+import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.node.MemberChange;
 import io.quorate.ring.HostPort;
@@ -8,9 +9,20 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import java.util.List;
 import java.util.function.Supplier;
+import picocli.CommandLine.Option;
 
 /** A command that computes a new member list from the current one. */
 abstract class MemberCommand extends ChangeCommand {
+    @Option(
+            names = "--force",
+            description =
+                    "Begin even if no member answers, or if an absent one leaves keys without a quorum during the change.")
+    private boolean isForced;
+
+    @Override
+    final boolean isForced() {
+        return isForced;
+    }
 
     /**
      * Returns the wanted members. If the change has already been made, returns the given list, so that the command is
@@ -42,8 +54,21 @@ abstract class MemberCommand extends ChangeCommand {
             if (!after.isEmpty()) {
                 KeyShares.moved(ring, after).forEach(this::say);
             }
+            if (ring.former().isEmpty() && !after.equals(ring.nodes())) {
+                showCheck(ring, after, driver);
+            }
         } else {
             driver.change(this::after);
+        }
+    }
+
+    /** Scripts rely on the exit code of a dry run, so the members' answers do not change that. */
+    private void showCheck(final RingState ring, final List<NodeDescriptor> after, final ChangeDriver driver)
+            throws InterruptedException {
+        try {
+            driver.check(ring, MemberChange.step(ring, after)).report().forEach(this::say);
+        } catch (final CommandFailure refusal) {
+            say("would fail: " + refusal.getMessage());
         }
     }
 

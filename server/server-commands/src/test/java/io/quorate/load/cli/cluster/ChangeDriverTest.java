@@ -100,7 +100,8 @@ class ChangeDriverTest {
     }
 
     private ChangeDriver driver(final RingState... rings) {
-        return new ChangeDriver(new Script(rings), members -> Map.of(), false, new PrintWriter(out));
+        return new ChangeDriver(
+                new Script(rings), members -> Map.of(), new ChangeCheck.Terms(false, true, ""), new PrintWriter(out));
     }
 
     /** Other drivers publish these rings, one after each read; the last one stays. */

@@ -9,16 +9,25 @@ import io.quorate.ring.RingState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Which failures leave every key a majority of its replicas. A member without a zone may be in any. */
 public final class FailureTolerance {
     private final RingSnapshot ring;
     private final int majority;
+    private final List<String> absent;
 
     /** Examines the replicas of every range. */
     public FailureTolerance(final RingSnapshot ring) {
+        this(ring, List.of());
+    }
+
+    /** The same while some members cannot be used. */
+    public FailureTolerance(final RingSnapshot ring, final List<String> absent) {
+        this.absent = absent;
         this.ring = ring;
         this.majority = ring.config().replicationFactor() / 2 + 1;
     }
@@ -70,6 +79,13 @@ public final class FailureTolerance {
         if (survivesAZone()) {
             return "every key survives the loss of one zone";
         }
+        if (new FailureTolerance(ring).survivesAZone()) {
+            return String.format(
+                    Locale.ROOT,
+                    "about %.1f%% of the keys have no quorum, or may lose it if one zone fails, until these members vote: %s",
+                    100 * shareOf(this::dependsOnOneZone),
+                    String.join(", ", absent));
+        }
         final String unzoned = ring.nodes().stream()
                 .filter(member -> member.zone().isEmpty())
                 .map(NodeDescriptor::name)
@@ -77,29 +93,47 @@ public final class FailureTolerance {
         return String.format(
                         Locale.ROOT,
                         "about %.1f%% of the keys may lose their quorum if one zone fails: ",
-                        100 * shareAtRisk())
+                        100 * shareOf(this::dependsOnOneZone))
                 + (unzoned.isEmpty()
                         ? "use a replication factor of 3 or more, and as many zones"
                         : "give a zone to " + unzoned + ", by --zone or 'rezone'");
     }
 
-    private double shareAtRisk() {
+    /** {@return the share of the keys that lack a quorum only for the absent members, while those that are joining cannot vote} */
+    public double shareLostBeside(final List<String> joining) {
+        return shareOf(slot -> {
+            final List<String> voters = replicasOf(slot)
+                    .map(NodeDescriptor::name)
+                    .filter(name -> !joining.contains(name))
+                    .toList();
+            return voters.size() >= majority
+                    && voters.stream().filter(name -> !absent.contains(name)).count() < majority;
+        });
+    }
+
+    private Stream<NodeDescriptor> replicasOf(final int slot) {
+        return IntStream.range(0, ring.replicaCount()).mapToObj(rank -> ring.node(ring.replica(slot, rank)));
+    }
+
+    private double shareOf(final IntPredicate slots) {
         double share = 0;
         for (int slot = 0; slot < ring.tokenCount(); slot++) {
             final long width = ring.token(slot) - ring.token(Math.floorMod(slot - 1, ring.tokenCount()));
-            share += dependsOnOneZone(slot) ? (double) ((width - 1) >>> 1) / Long.MAX_VALUE : 0;
+            share += slots.test(slot) ? (double) ((width - 1) >>> 1) / Long.MAX_VALUE : 0;
         }
         return share;
     }
 
     private boolean dependsOnOneZone(final int slot) {
-        final List<String> zones = IntStream.range(0, ring.replicaCount())
-                .mapToObj(rank -> ring.node(ring.replica(slot, rank)).zone())
+        final List<String> zones = replicasOf(slot)
+                .filter(member -> !absent.contains(member.name()))
+                .map(NodeDescriptor::zone)
                 .toList();
-        return zones.stream()
-                .anyMatch(lost -> zones.stream()
-                                .filter(zone -> !zone.isEmpty() && !zone.equals(lost))
-                                .count()
-                        < majority);
+        return zones.isEmpty()
+                || zones.stream()
+                        .anyMatch(lost -> zones.stream()
+                                        .filter(zone -> !zone.isEmpty() && !zone.equals(lost))
+                                        .count()
+                                < majority);
     }
 }

@@ -69,8 +69,12 @@ public final class NodeStatuses {
     public static boolean areHealthy(final QuorateClient client) {
         final RingHealth ring = client.ringHealth();
         return (ring.healthy() || String.valueOf(ring.problem()).startsWith(ClockHealth.OWN_CLOCK))
-                && TargetCluster.membersOf(client).stream()
-                        .allMatch(node -> node.connected() && node.lastProblem() == null && node.noVote() == null);
+                && TargetCluster.membersOf(client).stream().allMatch(NodeStatuses::isUsable);
+    }
+
+    /** {@return whether it has proved to be a member, and votes} */
+    public static boolean isUsable(final NodeStatus node) {
+        return node.connected() && node.lastProblem() == null && node.noVote() == null;
     }
 
     /** Whether no connection attempt has succeeded or failed yet. */

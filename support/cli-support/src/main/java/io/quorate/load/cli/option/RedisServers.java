@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -167,7 +168,7 @@ public final class RedisServers {
             List<NodeDescriptor> skipped,
             boolean isResumed) {}
 
-    /** Adds and removes members. */
+    /** Adds and removes members. Without approval, it only reports the checks. */
     public void changeMembers(
             final List<NodeDescriptor> servers,
             final MemberChange change,
@@ -177,14 +178,22 @@ public final class RedisServers {
             final Consumer<String> progress)
             throws InterruptedException {
         try (Env env = new SystemEnv("redis-members")) {
-            new RedisMembers(keyedHash, durability(durability), options, env)
-                    .change(
-                            servers,
-                            new RedisMembers.Change(
-                                    change.added(), change.removed(), change.skipped(), change.isResumed()),
-                            change.zones(),
-                            approval,
-                            progress);
+            final RedisMembers members = new RedisMembers(keyedHash, durability(durability), options, env);
+            final RedisMembers.Change wanted =
+                    new RedisMembers.Change(change.added(), change.removed(), change.skipped(), change.isResumed());
+            final AtomicBoolean isApproved = new AtomicBoolean();
+            members.change(
+                    servers,
+                    wanted,
+                    change.zones(),
+                    (ring, after) -> {
+                        isApproved.set(approval.test(ring, after));
+                        return isApproved.get();
+                    },
+                    progress);
+            if (!isApproved.get()) {
+                members.check(servers, wanted, change.zones()).forEach(progress);
+            }
         } catch (final IOException e) {
             throw failure(new IOException(
                     e.getMessage()

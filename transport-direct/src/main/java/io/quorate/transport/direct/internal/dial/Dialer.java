@@ -99,8 +99,8 @@ public final class Dialer implements AutoCloseable {
     private static String whyNoPreface(final ByteBuffer answer) {
         if (answer.position() == 0) {
             // A release with TLS but without this transport says nothing, and neither does a node that is full.
-            return "the server closed the connection without a handshake: it has too many connections, has blocked"
-                    + " this address, or has no direct transport; then use the gRPC transport, or upgrade it";
+            return "the server closed the connection without a handshake: it has stopped behind a tunnel, has too many connections, has blocked"
+                    + " this address, or has no direct transport; only for the last, use the gRPC transport";
         }
         return answer.get(0) == 0 && answer.get(FRAME_TYPE_AT) == SETTINGS_FRAME
                 ? "the server speaks HTTP/2, but has no direct transport: use the gRPC transport, or upgrade it"
