@@ -2,7 +2,8 @@ package io.quorate.engine.internal.limit;
 
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ public final class LimiterWarnings {
     /** Windows that differ by less than this share were hardly meant as two limits. */
     private static final int SIMILAR_SHARE = 10;
 
-    private final Map<String, History> byName = new ConcurrentHashMap<>();
+    private final Map<String, History> byName = new ConcurrentSkipListMap<>();
 
     /** Takes a limiter that is being built. Returns a warning, or null. */
     public @Nullable String of(final WindowLimit limit, final boolean hasExpiry) {
@@ -35,7 +36,7 @@ public final class LimiterWarnings {
     }
 
     private static final class History {
-        private final Set<Long> lengthsMs = ConcurrentHashMap.newKeySet();
+        private final Set<Long> lengthsMs = new ConcurrentSkipListSet<>();
         private volatile boolean hasWarned;
 
         synchronized @Nullable String add(final long windowMs, final boolean hasExpiry) {
