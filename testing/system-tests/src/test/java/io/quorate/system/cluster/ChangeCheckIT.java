@@ -150,11 +150,16 @@ final class ChangeCheckIT {
         run(lineOf(change) + " --dry-run --ring=" + ring).expect(0, "quorums: no key loses");
         try (Program command = begin(lineOf(change))) {
             command.awaitOut("waits: ");
-            Poll.until("the members serve it", () -> !nodes.succeed("status").contains("has not taken over"));
+            Poll.until("the members serve it", () -> !status().contains("has not taken over"));
             assertReadable(nodes.url());
             command.kill();
         }
         nodes.succeed("rollback");
+    }
+
+    /** It exits with 1, because a node is absent. */
+    private String status() {
+        return run("cluster status --ring=" + ring).expect(1, "change ").out();
     }
 
     private String assertWaits(final Change change, final String pattern) throws Exception {

@@ -32,7 +32,8 @@ final class AtomicPageTest {
                         + Files.readString(Project.file("docs/rate-limits.md"))
                         + Files.readString(Project.file("docs/locks.md")))
                 .results()
-                .map(block -> "{" + block.group(1).replace("System.out.println", "lines.add") + "}")
+                .map(block -> block.group(1).replaceAll("(?m)^import .*", ""))
+                .map(code -> "{" + code.replace("System.out.println", "lines.add") + "}")
                 .collect(Collectors.joining());
         final Path source = Files.writeString(
                 folder.resolve("Page.java"),
