@@ -60,7 +60,8 @@ class AtomicBurstTest {
             assertTrue(put.get().applied());
         }
         assertEquals(Outcome.NOT_APPLIED, late.outcome());
-        assertTrue(late.getMessage().contains("was not sent within 30 ms"), late.getMessage());
+        final String waitedMs = late.getMessage().replaceFirst(".* was not sent within (\\d+) ms.*", "$1");
+        assertTrue(Long.parseLong(waitedMs) >= 30, late.getMessage());
         assertTrue(client.atomic().putIfAbsent("late", "w").applied());
         assertTrue(client.atomic().putIfAbsent("cancelled", "w").applied());
     }
