@@ -46,6 +46,8 @@ class LocalHitsTest {
                 AnnotationConfigApplicationContext there = start(other)) {
             final Cache reader = here.getBean(CacheManager.class).getCache("prices");
             final Cache writer = there.getBean(CacheManager.class).getCache("prices");
+            // The first read starts the feeds.
+            reader.get("other");
             writer.put("k", "old");
             awaitFeedAnswers();
             assertEquals("old", reader.get("k", String.class));
