@@ -76,7 +76,7 @@ final class RoundWindow implements AdaptiveLimit.Load {
 
     void onAnswer(final Phase phase, final PhaseResult.Answered answer, final Flight flight) {
         final long nowNs = answer.clocks().answeredNs();
-        if (limit.isControlled() && answer.kind() != ReplicaRequest.ACCEPT) {
+        if (answer.kind() != ReplicaRequest.ACCEPT && limit.awaitsLastPhase(flight, nowNs)) {
             // A small prepare may be quick while large accepts are slow. So a round counts once, with its slowest
             // phase.
             flight.earlierPhaseNs(flight.delayNs(nowNs));

@@ -99,7 +99,7 @@ public final class SendWindow implements AdaptiveLimit.Load {
 
     /** Takes permits if so many are free and nobody waits. */
     public boolean tryEnter(final int permits) {
-        return first == null && take(permits);
+        return first == null && take(permits, limit.get());
     }
 
     /** Returns permits from {@link #tryEnter}. */
@@ -108,8 +108,8 @@ public final class SendWindow implements AdaptiveLimit.Load {
         admitWaiters(nowNs);
     }
 
-    private boolean take(final int permits) {
-        final int adaptive = client.stuckCount() == 0 ? limit.get() : AdaptiveLimit.NONE;
+    private boolean take(final int permits, final int adaptiveLimit) {
+        final int adaptive = client.stuckCount() == 0 ? adaptiveLimit : AdaptiveLimit.NONE;
         final int highest = Math.min(capacity() - permits, adaptive - 1);
         for (int count = admitted.get(); count <= highest; count = admitted.get()) {
             if (admitted.compareAndSet(count, count + permits)) {
@@ -140,7 +140,7 @@ public final class SendWindow implements AdaptiveLimit.Load {
                 }
             } else if (ticket.isStuck.getAsBoolean()) {
                 unlink(ticket);
-            } else if (!isClosed && take(ticket.permits)) {
+            } else if (!isClosed && take(ticket.permits, limit.getFor(ticket.progress))) {
                 unlink(ticket);
                 ticket.state = ADMITTED;
                 if (ticket.progress != null) {

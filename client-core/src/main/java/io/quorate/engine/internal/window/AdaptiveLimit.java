@@ -110,6 +110,15 @@ public final class AdaptiveLimit {
         return limit;
     }
 
+    /**
+     * The limit for a waiter. Key by key, even a small batch would miss its deadline, and its client would get no call through. So the
+     * keys of a begun batch go several at a time, unless the answers are too slow for that.
+     */
+    public int getFor(final @Nullable Progress progress) {
+        final boolean hasBegun = progress != null && progress.hasBegun();
+        return hasBegun && answerDelayNs < settings.timeoutNs() / 2 ? Math.max(limit, Bound.LOWEST) : limit;
+    }
+
     /** Whether calls wait, or answers are late. */
     public boolean isClusterBehind() {
         return limit != NONE || load.hasWaiters();
@@ -135,6 +144,11 @@ public final class AdaptiveLimit {
     /** Whether it is controlled, and even the quorum of this operation had to wait. */
     public boolean hasMetQueue(final Flight flight, final long nowNs) {
         return isControlled() && flight.delayNs(nowNs) > usual.ns() + promptNs / CHECKS_PER_PROMPT;
+    }
+
+    /** Whether the end of this phase, which may not be the last, would give too good a picture. */
+    public boolean awaitsLastPhase(final Flight flight, final long nowNs) {
+        return isControlled() || (limit != NONE && flight.delayNs(nowNs) < answerDelayNs / 2);
     }
 
     public Shedding shedding() {
@@ -240,7 +254,7 @@ public final class AdaptiveLimit {
         final long horizonNs = horizonOf(Math.max(flight.timeoutNs(), settings.timeoutNs()));
         // The queue of a burst rises too, but nothing adds to it.
         final boolean keepsSending = bound.ageNs(flight) > promptNs || isPressing();
-        final boolean areAllSlow = delayNs > horizonNs / 2 && nowNs - promptAnswerNs > 2 * promptNs;
+        final boolean areAllSlow = delayNs > horizonNs / (1 + phases) && nowNs - promptAnswerNs > 2 * promptNs;
         risenNs = finding == DelayTrend.Finding.RISING && keepsSending ? nowNs : risenNs;
         // Not only at a step, or the clients that act first would leave the nodes to the others.
         if (areAllSlow && nowNs - risenNs < settings.timeoutNs() / 2) {

@@ -94,7 +94,7 @@ final class DelayControl {
             }
             if (isLate && flight.sentNs() - drainedNs >= 0) {
                 cut(Math.max(meanNs, (double) goalNs()), nowNs);
-            } else if (nowNs - lateNs > queueNs / 2 && 2 * flight.underWay() > limit) {
+            } else if (nowNs - lateNs > queueNs / 2 && isInUse(flight)) {
                 raise(flight.weight(), Math.max(meanNs, (double) delayNs), nowNs);
             }
         }
@@ -104,6 +104,11 @@ final class DelayControl {
     /** Makes space beside operations that do not end. */
     void raiseTo(final int lowest) {
         limit = Math.max(limit, lowest);
+    }
+
+    /** A limit far above the load is untested. At a small one, each further operation adds much delay. */
+    private boolean isInUse(final Flight flight) {
+        return limit < Math.max(2, 2 * flight.underWay() - 1);
     }
 
     private boolean isIdle(final double delayNs) {

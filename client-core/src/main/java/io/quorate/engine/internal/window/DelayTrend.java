@@ -8,6 +8,9 @@ final class DelayTrend {
     private static final int RISING_STEPS = 3;
     private static final int LEVEL_LOAD_FACTOR = 3;
 
+    /** Operations within this share of a step were sent together. */
+    private static final int TOGETHER_SHARE = 64;
+
     enum Finding {
         NOTHING,
         RISING,
@@ -57,6 +60,10 @@ final class DelayTrend {
             levelSentNs = flight.sentNs();
             levelUnderWay = flight.underWay();
             return false;
+        }
+        if (flight.sentNs() - levelSentNs < stepNs / TOGETHER_SHARE) {
+            // The keys of one batch are one load, not a rising one.
+            levelUnderWay = flight.underWay();
         }
         return flight.underWay() > LEVEL_LOAD_FACTOR * levelUnderWay && flight.sentNs() - levelSentNs >= stepNs / 2;
     }

@@ -104,7 +104,8 @@ public final class Shedding {
             return Math.max(expectedNs, Math.min(quarterNs, limit.lastOperationNs()));
         }
         // Some wait is always allowed, so that a permit finds a waiter.
-        final long ofNewNs = Math.min(neededNs + leadNs, timeoutNs - timeoutNs / 8);
+        final long shortestWaitNs = leadNs == 0 && limit.lastOperationNs() < timeoutNs / 2 ? quarterNs : timeoutNs / 8;
+        final long ofNewNs = Math.min(neededNs + leadNs, timeoutNs - shortestWaitNs);
         return hasBegun ? Math.min(ofNewNs - leadNs, neededNs / 2) : ofNewNs;
     }
 }

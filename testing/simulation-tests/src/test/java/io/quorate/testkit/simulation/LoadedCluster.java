@@ -48,7 +48,7 @@ final class LoadedCluster {
 
     record Call(int client, Job job, long beganNs, long endedNs, Result result) {}
 
-    final SimulatedWorld world = new SimulatedWorld(SEED, null);
+    final SimulatedWorld world;
     final SimulatedCluster cluster;
     final List<ClientProcess> clients = new ArrayList<>();
     final List<Call> ended = new ArrayList<>();
@@ -57,13 +57,19 @@ final class LoadedCluster {
     int tries = 1;
 
     private final List<Calls> calls = new ArrayList<>();
-    private final SeededRandom random = world.random("load");
+    private final SeededRandom random;
     private int readKeys = 1_000;
     private int keyCount;
     private int openCount;
 
     LoadedCluster(final int nodeCount, final int clientCount, final IntPredicate isAdaptive) {
-        final SimulationOptions options = SimulationOptions.builder(SEED)
+        this(SEED, nodeCount, clientCount, isAdaptive);
+    }
+
+    LoadedCluster(final long seed, final int nodeCount, final int clientCount, final IntPredicate isAdaptive) {
+        world = new SimulatedWorld(seed, null);
+        random = world.random("load");
+        final SimulationOptions options = SimulationOptions.builder(seed)
                 .quorums(3, 2, 2)
                 .spareNodes(nodeCount - 3)
                 .load(clientCount, 1, 1, 1)

@@ -70,7 +70,11 @@ record Peak(int clients, double factor, Job job, Values values, Twist twist) {
     }
 
     Figures run() {
-        final LoadedCluster load = newCluster();
+        return run(LoadedCluster.SEED);
+    }
+
+    Figures run(final long seed) {
+        final LoadedCluster load = newCluster(seed);
         final List<LeaseHolder> leases = IntStream.range(0, clients)
                 .mapToObj(client -> acquire(load, client))
                 .toList();
@@ -109,9 +113,9 @@ record Peak(int clients, double factor, Job job, Values values, Twist twist) {
                 unhealthy.get());
     }
 
-    private LoadedCluster newCluster() {
-        final LoadedCluster load =
-                new LoadedCluster(twist == Twist.FIVE_NODES ? 5 : 3, clients, client -> twist != Twist.FIXED_WINDOW);
+    private LoadedCluster newCluster(final long seed) {
+        final LoadedCluster load = new LoadedCluster(
+                seed, twist == Twist.FIVE_NODES ? 5 : 3, clients, client -> twist != Twist.FIXED_WINDOW);
         if (values == Values.LARGE) {
             // A tenth is left for headers and leases.
             load.value = new byte[(int) (Crowd.TIMEOUT_NS / 4 * 9 / 10 / BYTE_NS / clients / keys())];

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** More load than the nodes can take. {@code -Dquorate.overload.seed} chooses the seed. */
 @Tag("slow")
@@ -56,6 +57,17 @@ final class PeakTest {
     @EnumSource(names = {"PUT", "UPDATE", "BATCH"})
     void shouldServeItsCapacityWhenEightClientsOfferThreeTimesAsMuch(final Job job) {
         shouldServeItsCapacityWhenTheLoadIsHigher(new Peak(8, 3, job, Values.LARGE, Twist.NONE));
+    }
+
+    /** With these seeds, some clients shrink their windows well before the others. */
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(longs = {3, 5, 6, 15})
+    void shouldServeWholeBatchesOfEveryClientWhenTheOverloadIsMild(final long seed) {
+        for (final Twist twist : List.of(Twist.NONE, Twist.DEAD_REPLICA)) {
+            final Peak.Figures figures = new Peak(8, 1.5, Job.BATCH, Values.LARGE, twist).run(seed);
+            assertTrue(figures.hold(), twist + " with seed " + seed + ": " + figures);
+        }
     }
 
     @Test
