@@ -516,7 +516,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
         /** From now on it can be cancelled. */
         final void onStarted() {
-            if (entries.shared() == null && open.add(this) && (stage.get() == CANCELLED || stage.get() == ENDED)) {
+            final SharedGets shared = entries.shared();
+            final boolean isOwn = shared == null || !shared.mayBeJoined();
+            if (isOwn && open.add(this) && (stage.get() == CANCELLED || stage.get() == ENDED)) {
                 cancelAtStart();
             }
         }

@@ -5,11 +5,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gets of a {@link Batch} that other calls may wait for too. The batch claims a key just before it starts that, and never cancels a get.
+ * The gets of a {@link Batch} that other calls may wait for too. The batch claims a key just before it starts that.
  *
  * <p><b>Threads.</b> As {@link BatchEntries}.
  */
 public interface SharedGets {
+
+    /** Whether other calls can find its gets. If so, the batch never cancels one. */
+    boolean mayBeJoined();
 
     /** If true, the batch starts the get or calls {@link #release}. Otherwise another call has started it. */
     boolean tryClaim(int index);

@@ -67,12 +67,16 @@ public final class OpenBatches {
         return count.get() == 0;
     }
 
-    void beginDrain() {
-        stage = Stage.DRAINING;
+    synchronized void beginDrain() {
+        if (stage == Stage.OPEN) {
+            stage = Stage.DRAINING;
+        }
     }
 
     void close() {
-        stage = Stage.CLOSED;
+        synchronized (this) {
+            stage = Stage.CLOSED;
+        }
         tick(env.nowNs());
     }
 

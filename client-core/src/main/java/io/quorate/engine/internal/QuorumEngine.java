@@ -593,7 +593,7 @@ public final class QuorumEngine implements Engine {
         if (type.isInstance(batches)) {
             return type.cast(batches);
         }
-        for (final Object part : List.of(stamps, feeds, copyReads, watches, rings, overload)) {
+        for (final Object part : List.of(stamps, feeds, copyReads, watches, rings, overload, atomic.background())) {
             if (type.isInstance(part)) {
                 return type.cast(part);
             }
@@ -613,18 +613,29 @@ public final class QuorumEngine implements Engine {
 
     @Override
     public void close(final long drainNs) {
-        if (!atomic.work().tryBeginClose()) {
-            return;
-        }
+        final boolean isFirst = atomic.work().tryBeginClose();
         final long deadlineNs = env.nowNs() + drainNs;
-        if (atomic.work().hasOthers()) {
+        // The first close may be waiting for this very thread.
+        final boolean mayWait = isFirst || !(atomic.work().isOnThread() || onTransportThread());
+        if (mayWait && hasWorkToAwait()) {
             // Nothing tells the work's calls from others, so all go on. The last of them need time to end too.
             atomic.endWaitsOutsideWork();
-            awaitWhile(atomic.work()::hasOthers, deadlineNs - Math.min(drainNs / LAST_CALLS_SHARE, LAST_CALLS_NS));
+            awaitWhile(this::hasWorkToAwait, deadlineNs - Math.min(drainNs / LAST_CALLS_SHARE, LAST_CALLS_NS));
         }
         running.set(false);
-        watches.close();
         batches.beginDrain();
+        if (isFirst) {
+            drainAndStop(deadlineNs);
+        }
+    }
+
+    private boolean hasWorkToAwait() {
+        return running.get() && atomic.work().hasOthers();
+    }
+
+    private void drainAndStop(final long deadlineNs) {
+        atomic.background().close();
+        watches.close();
         atomic.endWaits();
         awaitWhile(this::isBusy, deadlineNs);
         window.close();

@@ -44,6 +44,10 @@ final class KeyLoad<R> {
         return load;
     }
 
+    boolean isRefresh() {
+        return served != null;
+    }
+
     /** Returns whether its caller has to start the get. */
     boolean tryClaim() {
         final EntryTable.Claim<R> next =

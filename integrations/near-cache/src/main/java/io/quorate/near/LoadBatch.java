@@ -21,12 +21,14 @@ final class LoadBatch<R> implements BatchEntries<Reading, Boolean>, SharedGets {
 
     private volatile List<KeyLoad<R>> loads;
     private final int size;
+    private final boolean mayBeJoined;
     private final long timeoutNs;
     private volatile boolean hasSucceeded;
 
     private LoadBatch(final List<KeyLoad<R>> loads, final long timeoutNs) {
         this.loads = loads;
         this.size = loads.size();
+        this.mayBeJoined = !loads.stream().allMatch(KeyLoad::isRefresh);
         this.timeoutNs = timeoutNs;
     }
 
@@ -87,6 +89,11 @@ final class LoadBatch<R> implements BatchEntries<Reading, Boolean>, SharedGets {
         // Operations that await late replies still refer to this, and must keep no values.
         loads = List.of();
         return hasSucceeded;
+    }
+
+    @Override
+    public boolean mayBeJoined() {
+        return mayBeJoined;
     }
 
     @Override

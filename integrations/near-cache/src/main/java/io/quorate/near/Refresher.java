@@ -1,6 +1,7 @@
 package io.quorate.near;
 
 import io.quorate.call.internal.Calls;
+import io.quorate.engine.internal.BackgroundCalls;
 import io.quorate.engine.internal.OpenBatches;
 import io.quorate.engine.internal.feed.Feeds;
 import io.quorate.engine.internal.feed.Refresh;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -112,10 +114,11 @@ final class Refresher<R> {
             return;
         }
         final long pauseNs = Math.max(GATHERING_NS, loads.size() * turn.pausePerKeyNs());
-        final var unused = LoadBatch.of(calls, options, loads)
-                .start()
-                .whenComplete((hasSucceeded, fault) ->
-                        continueAfter(fault == null && hasSucceeded ? pauseNs : AFTER_FAILURE_NS));
+        final CompletableFuture<Boolean> batch =
+                LoadBatch.of(calls, options, loads).start();
+        calls.engine().part(BackgroundCalls.class).cancelAtClose(batch);
+        final var unused = batch.whenComplete(
+                (hasSucceeded, fault) -> continueAfter(fault == null && hasSucceeded ? pauseNs : AFTER_FAILURE_NS));
     }
 
     /** A miss may have replaced the entry, or will. */

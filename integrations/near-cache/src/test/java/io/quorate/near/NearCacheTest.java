@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.Tags;
@@ -29,6 +30,7 @@ import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.UndecodableValueException;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.Counter;
+import io.quorate.metrics.Gauges;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.internal.Poll;
@@ -579,6 +581,31 @@ class NearCacheTest {
 
         assertEquals(
                 2_000, small.metrics().value(Counter.GETS) + small.metrics().value(Counter.ATOMIC_GETS));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PLAIN", "ATOMIC"})
+    void shouldLetItsClientCloseAtOnceWhenOnlyARefreshHangs(final Kind kind) {
+        final QuorateClient reader =
+                cluster.clientBuilder().requestTimeout(HOUR).connect();
+        clients.add(reader);
+        final NearView<?> cache = kind.build(near(reader).refreshAhead());
+        final Runnable awaitFeed = () -> {
+            kind.map(writer).put("marker", 1);
+            Poll.until(
+                    "the change has come", () -> kind.byQuorum(writer, "marker").equals(cache.get(kind.key("marker"))));
+        };
+        awaitFeed.run();
+        awaitFeed.run();
+        assertEquals(cache.get(KEY), cache.get(KEY));
+        kind.map(writer).put("key", 1);
+        awaitFeed.run();
+        final Gauges gauges = reader.metrics().gauges();
+        Poll.until("all have answered", () -> gauges.inFlight() + gauges.lingering() == 0);
+        pause();
+        Poll.until("a refresh has begun", () -> cache.get(KEY) != null && gauges.inFlight() > 0);
+
+        assertTimeoutPreemptively(PATIENT, () -> reader.close(HOUR));
     }
 
     private QuorateClient connect(final QuorateClientBuilder builder) {

@@ -103,6 +103,21 @@ final class CloseUnderLeaseTest {
         assertThrows(ClientClosedException.class, () -> next.get("a"));
     }
 
+    @Test
+    void shouldTakeNoMoreCallsWhenASecondCloseHasReturned() throws Exception {
+        final CompletableFuture<String> job = begin(new CompletableFuture<>());
+        final Future<?> first = beginClose();
+
+        client.close(Duration.ofMillis(100));
+
+        assertThrows(ClientClosedException.class, () -> client.put("a", "1"));
+        assertThrows(
+                ClientClosedException.class,
+                () -> client.putAll(Map.of("a", "1")).get("a").orElseThrow());
+        first.get();
+        assertFalse(job.isDone() || isFree("job"));
+    }
+
     private CompletableFuture<String> begin(final CompletableFuture<String> work) {
         final CompletableFuture<String> job = client.atomic().async().withLease("job", HOUR, HOUR, lease -> work);
         Poll.until("the work has begun", () -> work.getNumberOfDependents() > 0);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.CallOptions;
@@ -21,6 +22,7 @@ import io.quorate.error.ValidationException;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Counter;
 import io.quorate.testkit.FakeEnv;
+import io.quorate.testkit.internal.Poll;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -156,6 +158,21 @@ final class RateLimiterTest {
                 Stream.of(Counter.LIMITER_ALLOWED, Counter.LIMITER_REFUSED, Counter.LIMITER_FALLBACKS)
                         .map(client.metrics()::value)
                         .toList());
+    }
+
+    @Test
+    void shouldCloseAtOnceWhenOnlyTheCheckOfARefusalHangs() {
+        final RateLimiter patient =
+                client.atomic().with(CallOptions.DEFAULT.withTimeout(HOUR)).rateLimiter("calls", 10, HOUR);
+        patient.tryAcquire("flood", 10);
+        Poll.until("all have answered", () -> client.metrics().gauges().lingering() == 0);
+        cluster.node(0).pause();
+        cluster.node(1).pause();
+        Poll.until(
+                "a check has begun",
+                () -> !patient.tryAcquire("flood").allowed() && client.metrics().value(Counter.ATOMIC_GETS) > 0);
+
+        assertTimeoutPreemptively(Duration.ofSeconds(30), () -> client.close(HOUR));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.atomic;
 
+import io.quorate.engine.internal.BackgroundCalls;
 import io.quorate.engine.internal.feed.Feeds;
 import io.quorate.engine.internal.limit.Limiters;
 import io.quorate.engine.internal.observe.GuardedListener;
@@ -54,6 +55,7 @@ public final class AtomicEngine {
     private final AtomicReference<@Nullable Limiters> limiters = new AtomicReference<>();
 
     private final OpenWork work = new OpenWork();
+    private final BackgroundCalls background = new BackgroundCalls();
 
     /** {@code onTimeout} is told the timeout of each operation. */
     public AtomicEngine(
@@ -281,6 +283,10 @@ public final class AtomicEngine {
     /** Whether this thread is at work for atomic keys, and so must not wait for one. */
     public boolean isCurrentThread() {
         return worker().isMine();
+    }
+
+    public BackgroundCalls background() {
+        return background;
     }
 
     public OpenWork work() {

@@ -40,7 +40,7 @@ public final class OpenWork {
         }
     }
 
-    boolean isOnThread() {
+    public boolean isOnThread() {
         return depth() > 0;
     }
 
