@@ -341,6 +341,10 @@ final class AtomicBugs {
                     script(PurgeScriptsTest.class, "shouldPurgeWithoutARepairWhenOneReplicaHasMissedTheDeath"),
                     in("AtomicPurge", "orders.get(member).toStore().add(record);", "")),
             bug(
+                    "PURGED_TOMBSTONE_COMES_BACK",
+                    script(PurgeScriptsTest.class, "shouldBringNoTombstoneBackWhenTwoMembersPurgeAtOnce"),
+                    in("AtomicPurge", ".filter(steps::hasRecordOf)", "")),
+            bug(
                     "SILENT_MEMBER_IGNORED",
                     script(PurgeScriptsTest.class, "shouldFreeOnlyTheValueWhenAFormerReplicaIsDown"),
                     in("FloorAgreement", "\"does not answer\"", "null")),

@@ -10,6 +10,7 @@ import io.quorate.node.MemberChange;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
+import io.quorate.node.PurgeStep;
 import io.quorate.node.RepairScope;
 import io.quorate.node.StoreOrigin;
 import io.quorate.node.SyncOptions;
@@ -129,6 +130,40 @@ final class PurgeScriptsTest {
 
         awaitPurge();
 
+        assertAllEmpty();
+    }
+
+    @Test
+    void shouldBringNoTombstoneBackWhenTwoMembersPurgeAtOnce() {
+        start(3);
+        final List<PurgeStep> ofSecond = new ArrayList<>();
+        nodes.forEach(node -> node.delayNs = (call, other) ->
+                TimeUnit.MILLISECONDS.toNanos(call.purgeStep() == PurgeStep.DROP && other == node(1) ? 300 : 1));
+        node(1).delayNs = (call, other) -> {
+            ofSecond.add(call.purgeStep());
+            return TimeUnit.MILLISECONDS.toNanos(call.purgeStep() == PurgeStep.CONFIRM ? 100 : 1);
+        };
+
+        letDie(0, 1, 2);
+        awaitPurge();
+
+        assertAllEmpty();
+        assertTrue(ofSecond.contains(PurgeStep.CONFIRM) && !ofSecond.contains(PurgeStep.STORE), ofSecond::toString);
+    }
+
+    @Test
+    void shouldScanWholeShardsAndKeepTheOthersWhenMostKeysDieAtOnce() {
+        start(3);
+        final int count = 20_000;
+        for (int i = 0; i < count; i++) {
+            put(LoadedCluster.key(i), node(0).clock.wallMs() + (i % 10 == 0 ? 400_000 : 1_000), 0, 1, 2);
+        }
+
+        runSeconds(15);
+        assertTrue(node(0).scanCount < count / 20, node(0).scanCount + " scans");
+        awaitPurge();
+        nodes.forEach(node -> assertEquals(count / 10, node.keys.entryCount()));
+        awaitPurge();
         assertAllEmpty();
     }
 

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongBiFunction;
 import java.util.function.UnaryOperator;
 
 /** A memory node whose writes and calls a test can hold up. Its store outlives restarts. */
@@ -44,6 +45,10 @@ final class ScriptedNode {
     TestReply lastReply;
 
     long visitCount;
+    long scanCount;
+
+    /** How long its call takes to reach a node. */
+    ToLongBiFunction<PeerCall, ScriptedNode> delayNs = (call, other) -> DELAY_NS;
 
     /** Which of its calls get their answers only at {@link #resume}. */
     Predicate<PeerCall> stallsAnswer = call -> false;
@@ -155,6 +160,7 @@ final class ScriptedNode {
                 final int limitCount,
                 final boolean wantValues,
                 final Visitor visitor) {
+            scanCount++;
             return super.scan(start, end, limitCount, wantValues, (key, entry) -> {
                 visitCount++;
                 return visitor.visit(key, entry);
@@ -180,7 +186,7 @@ final class ScriptedNode {
                     .filter(one -> one.name.equals(member))
                     .findFirst()
                     .orElseThrow();
-            after(DELAY_NS, () -> {
+            after(delayNs.applyAsLong(call, other), () -> {
                 if (!other.isUp) {
                     callback.onFailure("is down");
                     return;

@@ -12,8 +12,10 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.version.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * a record due first purges it for all.
  *
  * <p><b>A tombstone</b> goes if every replica holds it or something newer, and no other member holds anything older. A
- * member that lacks it gets it now, so that nothing waits for the repair.
+ * member that lacks it gets it before the next pass, so that nothing waits for the repair.
  *
  * <p><b>A promise</b> goes by the key's <em>state</em>. A promise above a state says that the state may not be chosen. So it
  * goes only if every replica's state is at or above it, or if all have the same state or none. Its own accept can no
@@ -46,9 +48,13 @@ import org.slf4j.LoggerFactory;
 final class AtomicPurge implements Stage {
     private static final Logger LOG = LoggerFactory.getLogger(AtomicPurge.class);
 
+    /** A missing tombstone is sent after this share of the interval between passes. */
+    private static final int STORE_DELAY_SHARE = 20;
+
     private final LocalStore store;
     private final FloorAgreement floors;
     private final Peers peers;
+    private final LongSupplier intervalMs;
     private final PurgeSteps steps;
     private final DueCursor cursor;
     private final AtomicLong purgedCount = new AtomicLong();
@@ -57,10 +63,11 @@ final class AtomicPurge implements Stage {
     /** Records up to this time are visited in this pass. */
     private long dueMs;
 
-    AtomicPurge(final LocalStore store, final FloorAgreement floors, final Peers peers) {
+    AtomicPurge(final LocalStore store, final FloorAgreement floors, final Peers peers, final LongSupplier intervalMs) {
         this.store = store;
         this.floors = floors;
         this.peers = peers;
+        this.intervalMs = intervalMs;
         this.steps = new PurgeSteps(store);
         this.cursor = new DueCursor(store, store.due().tombstones(), false);
     }
@@ -140,11 +147,7 @@ final class AtomicPurge implements Stage {
             }
         }
         for (final String member : members.others()) {
-            send(
-                    member,
-                    members,
-                    PurgeStep.STORE,
-                    orders.get(ring.indexOf(member)).toStore());
+            storeSoon(member, members, orders.get(ring.indexOf(member)).toStore());
             send(
                     member,
                     members,
@@ -188,6 +191,19 @@ final class AtomicPurge implements Stage {
         final long waitMs =
                 Math.max(store.ballots().horizonMs(), dueMs - HybridLogicalClock.wallMsOf(record.timestamp()));
         store.due().tombstones().add(store.due().tokenOf(record.key()), dueMs + waitMs);
+    }
+
+    /** Another member may be purging them just now, and its drop is still on its way here. To bring them back would cost two further passes. */
+    private void storeSoon(final String member, final Members members, final List<PeerEntry> tombstones) {
+        if (!tombstones.isEmpty()) {
+            peers.after(
+                    TimeUnit.MILLISECONDS.toNanos(intervalMs.getAsLong()) / STORE_DELAY_SHARE,
+                    () -> send(
+                            member,
+                            members,
+                            PurgeStep.STORE,
+                            tombstones.stream().filter(steps::hasRecordOf).toList()));
+        }
     }
 
     /** A failure is harmless: whoever still has the records purges them in a later pass. */

@@ -38,7 +38,8 @@ public final class Cleanup {
         this.startScan = new StartScan(store, peers);
         this.expiry = new PassSchedule(new ExpirySweep(store), store, ring, peers, this::intervalMs);
         final FloorAgreement floors = new FloorAgreement(store, history, ring, this::intervalMs);
-        this.purge = new PassSchedule(new AtomicPurge(store, floors, peers), store, ring, peers, this::intervalMs);
+        this.purge = new PassSchedule(
+                new AtomicPurge(store, floors, peers, this::intervalMs), store, ring, peers, this::intervalMs);
     }
 
     private long intervalMs() {

@@ -1,6 +1,7 @@
 package io.quorate.node.internal.cleanup;
 
 import io.quorate.node.PeerEntry;
+import io.quorate.node.StorageEngine;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.DueIndex;
 import io.quorate.node.internal.store.LocalStore;
@@ -26,9 +27,15 @@ final class DueCursor {
     /** Bounds the reads of a batch. Most ranges are empty, since another replica was first, and each batch costs calls to all members. */
     private static final int EMPTY_RANGE_BYTES = 16;
 
-    private static final int PAGE_KEYS = 250;
+    private static final int PAGE_KEYS = 1_000;
+
+    // From so many due ranges, one scan is cheaper than a search for each, unless it meets too much else.
+    private static final int MIN_JOINED_RANGES = 32;
+    private static final int MAX_RECORDS_PER_RANGE = 5;
+    private static final int MAX_BYTES_PER_RANGE = 2 << 10;
 
     private final DueIndex index;
+    private final StorageEngine engine;
     private final PageReader pages;
     private final boolean wantValues;
     private final long batchBytes;
@@ -44,6 +51,7 @@ final class DueCursor {
 
     DueCursor(final LocalStore store, final DueIndex index, final boolean wantValues) {
         this.index = index;
+        this.engine = store.engine();
         this.pages = new PageReader(store);
         this.wantValues = wantValues;
         this.batchBytes = Math.min(BATCH_BYTES, (long) store.config().maxValueBytes() + SPARE_MESSAGE_BYTES);
@@ -95,10 +103,18 @@ final class DueCursor {
             } else {
                 shardsLeft--;
                 shard = (shard + stride) & (DueIndex.SHARDS - 1);
-                ranges.addAll(index.take(shard, dueMs));
+                ranges.addAll(joinIfDense(index.take(shard, dueMs)));
             }
         }
         return batch;
+    }
+
+    private List<Range> joinIfDense(final List<Range> due) {
+        final long inAllShards = (long) due.size() * DueIndex.SHARDS;
+        final boolean isDense = due.size() >= MIN_JOINED_RANGES
+                && engine.entryCount() <= inAllShards * MAX_RECORDS_PER_RANGE
+                && engine.usedBytes() <= inAllShards * MAX_BYTES_PER_RANGE;
+        return isDense ? List.of(DueIndex.rangeOf(shard)) : due;
     }
 
     private void readPage() {

@@ -94,6 +94,11 @@ public final class DueIndex {
         return due;
     }
 
+    /** All tokens of a shard. */
+    public static Range rangeOf(final int shard) {
+        return Range.of((long) shard << SHARD_SHIFT, ((shard + 1L) << SHARD_SHIFT) - 1);
+    }
+
     /** Shifted, so that a signed int reaches from 1970 to 2106. */
     private static int secondOf(final long ms) {
         return (int) Math.min(NEVER - 1, Integer.MIN_VALUE + Math.max(0, ms) / 1_000);

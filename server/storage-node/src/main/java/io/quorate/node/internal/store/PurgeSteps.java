@@ -57,6 +57,17 @@ public final class PurgeSteps {
         }
     }
 
+    /** Whether the store has a readable record with this one's key. */
+    public boolean hasRecordOf(final PeerEntry record) {
+        final List<PeerEntry> held = new ArrayList<>();
+        try {
+            store.readOne(record.key(), false, held);
+        } catch (final IllegalStateException damagedOrClosed) {
+            return false;
+        }
+        return !held.isEmpty();
+    }
+
     /** Does not wait: the next purge asks for them. */
     public void store(final List<PeerEntry> tombstones, final long floor) {
         StoreTally.run(
