@@ -615,9 +615,11 @@ public final class QuorumEngine implements Engine {
     public void close(final long drainNs) {
         final boolean isFirst = atomic.work().tryBeginClose();
         final long deadlineNs = env.nowNs() + drainNs;
-        // The first close may be waiting for this very thread.
-        final boolean mayWait = isFirst || !(atomic.work().isOnThread() || onTransportThread());
-        if (mayWait && hasWorkToAwait()) {
+        if (!isFirst && (atomic.work().isOnThread() || onTransportThread())) {
+            // The first close may be waiting for this very thread, and for other work.
+            return;
+        }
+        if (hasWorkToAwait()) {
             // Nothing tells the work's calls from others, so all go on. The last of them need time to end too.
             atomic.endWaitsOutsideWork();
             awaitWhile(this::hasWorkToAwait, deadlineNs - Math.min(drainNs / LAST_CALLS_SHARE, LAST_CALLS_NS));

@@ -55,7 +55,9 @@ final class DelayTrend {
     }
 
     private boolean addToLevel(final Flight flight, final long delayNs) {
-        if (Math.abs(delayNs - levelDelayNs) > stepNs / 2 || flight.underWay() <= levelUnderWay) {
+        // An earlier phase goes unreported if it was much quicker.
+        final boolean isUneven = flight.hasEarlierPhase() || Math.abs(delayNs - levelDelayNs) > stepNs / 2;
+        if (isUneven || flight.underWay() <= levelUnderWay) {
             levelDelayNs = delayNs;
             levelSentNs = flight.sentNs();
             levelUnderWay = flight.underWay();
