@@ -48,8 +48,11 @@ record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<S
                 .toList();
     }
 
-    boolean shows(final NodeStatus node) {
-        return nodes.stream().anyMatch(shown -> shown.name().equals(node.name()));
+    /** The addresses that lead nowhere, and are not among its nodes. */
+    List<NodeStatus> leftOutOf(final QuorateClient client) {
+        return NodeStatuses.sorted(client.nodes()).stream()
+                .filter(node -> nodes.stream().noneMatch(shown -> shown.name().equals(node.name())))
+                .toList();
     }
 
     FailureTolerance toleranceOf(final RingSnapshot ring) {

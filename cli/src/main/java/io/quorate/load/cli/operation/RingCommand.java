@@ -168,8 +168,7 @@ public final class RingCommand implements Callable<Integer> {
             printBuilds(out, members);
         }
         printZones(out, members, TargetCluster.of(client).ring());
-        NodeStatuses.sorted(client.nodes()).stream()
-                .filter(node -> !members.shows(node))
+        members.leftOutOf(client)
                 .forEach(node -> out.println("address  " + node.name() + "  leads to no node"
                         + (node.lastProblem() == null ? "" : ": " + OptionNames.in(node.lastProblem()))));
         ClientAccess.callsOf(client)

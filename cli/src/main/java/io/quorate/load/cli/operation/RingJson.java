@@ -32,6 +32,9 @@ final class RingJson {
         final RingSnapshot placement = TargetCluster.of(client).ring();
         view.nodes().forEach(node -> members.add(memberOf(node, view, placement)));
         ring.add("members", members);
+        final JsonArray unreached = new JsonArray();
+        view.leftOutOf(client).forEach(node -> unreached.add(memberOf(node, view, placement)));
+        ring.add("unreachedAddresses", unreached);
         final FailureTolerance tolerance = view.toleranceOf(placement);
         ring.addProperty("survivesZoneLoss", tolerance.hasZones() ? tolerance.survivesAZone() : null);
         if (key != null) {
