@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the ring in a file, for nodes on one machine. A file beside it, with {@code .lock} at the end of its name, lets one process write at a time.
- * Another one, with {@code .history}, holds the cluster's history.
+ * Another one, with {@code .history}, holds the cluster's history, and one with {@code .waiting} a change that has not begun.
  *
  * <p><b>Threads.</b> As {@link RingSource}; one more thread per watch. <b>Guarantee.</b> The file is replaced as a whole and synced, so that a
  * crash leaves either the old ring or the new one. The lock may not work on network file systems.
@@ -41,6 +41,7 @@ public final class FileRingSource implements RingSource {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final String HISTORY = ".history";
+    private static final String WAITING = ".waiting";
 
     private final Path file;
     private @Nullable WatchService watcher;
@@ -110,7 +111,11 @@ public final class FileRingSource implements RingSource {
 
     @Override
     public void forgetHistory() throws IOException {
-        if (locked(() -> Files.deleteIfExists(beside(HISTORY)))) {
+        delete(beside(HISTORY));
+    }
+
+    private void delete(final Path target) throws IOException {
+        if (locked(() -> Files.deleteIfExists(target))) {
             syncFolder();
         }
     }
@@ -118,6 +123,23 @@ public final class FileRingSource implements RingSource {
     @Override
     public String historyLocation() {
         return "the file " + beside(HISTORY);
+    }
+
+    @Override
+    public @Nullable RingState readWaiting() throws IOException {
+        return read(beside(WAITING), RingDocument::parse);
+    }
+
+    @Override
+    public void writeWaiting(final @Nullable RingState waiting) throws IOException {
+        if (waiting == null) {
+            delete(beside(WAITING));
+            return;
+        }
+        locked(() -> {
+            replace(beside(WAITING), RingDocument.format(waiting));
+            return waiting;
+        });
     }
 
     private interface Change<T> {

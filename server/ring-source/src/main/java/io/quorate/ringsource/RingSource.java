@@ -76,6 +76,26 @@ public interface RingSource extends AutoCloseable {
     }
 
     /**
+     * Reads the ring that a command waits to publish. Nodes never read it, and it may be outdated.
+     *
+     * @return the ring, or null
+     * @throws IOException if the source is down, or what it keeps is not a ring
+     */
+    default @Nullable RingState readWaiting() throws IOException {
+        return null;
+    }
+
+    /**
+     * Replaces the ring that waits to be published, so that another command can resume or cancel that change.
+     *
+     * @param waiting the ring, or null to delete it
+     * @throws IOException if the source is down, may not be written, or keeps no such ring
+     */
+    default void writeWaiting(final @Nullable RingState waiting) throws IOException {
+        throw new IOException(this + " keeps no waiting change");
+    }
+
+    /**
      * Asks for hints that the ring may have changed. Hints can be missing or needless, so read now and then without one.
      *
      * @param hint called on any thread; must not block

@@ -67,6 +67,24 @@ public abstract class RingSourceContract {
     }
 
     @Test
+    void shouldKeepTheRingInForceWhenAnotherWaits() throws Exception {
+        try (RingSource source = open();
+                RingSource other = open()) {
+            final RingState first = ring(7, List.of(A, B), List.of());
+            final RingState waiting = ring(8, List.of(A, B, C), List.of(A, B));
+            assertTrue(source.publish(first));
+            source.writeWaiting(null);
+
+            source.writeWaiting(waiting);
+            assertEquals(waiting, other.readWaiting());
+            assertEquals(first, other.read());
+
+            other.writeWaiting(null);
+            assertNull(source.readWaiting());
+        }
+    }
+
+    @Test
     void shouldKeepTheFirstHistoryWhenSeveralAreRecordedAtOnce() throws Exception {
         final ExecutorService threads = Executors.newFixedThreadPool(4);
         try (RingSource source = open()) {

@@ -73,7 +73,15 @@ record EtcdAddress(EtcdOptions etcd, String key) {
 
     /** The key that holds the cluster's history: the prefix, then {@code /history}. */
     String historyKey() {
-        return key.substring(0, key.lastIndexOf('/')) + "/history";
+        return beside("history");
+    }
+
+    String waitingKey() {
+        return beside("waiting");
+    }
+
+    private String beside(final String name) {
+        return key.substring(0, key.lastIndexOf('/') + 1) + name;
     }
 
     private static Map<String, String> options(final String text) {

@@ -36,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the ring under one key of etcd, and the history under another. Reads are linearizable; the key's revision decides who may write.
+ * Keeps the ring under one key of etcd, and the history and a waiting change under others. Reads are linearizable; the key's revision decides who may write.
  *
  * <p>A watch only gives hints: etcd can lose its events, and it ends with its connection. Then it starts again at the revision of the last read.
  */
@@ -51,6 +51,7 @@ final class EtcdRingSource implements RingSource {
     private final EtcdAddress address;
     private final ByteString key;
     private final ByteString historyKey;
+    private final ByteString waitingKey;
     private final EtcdClient client;
     private final ScheduledExecutorService watches;
     private boolean connected;
@@ -65,6 +66,7 @@ final class EtcdRingSource implements RingSource {
         this.client = new EtcdClient(address.etcd(), EtcdListener.NONE);
         this.key = ByteString.copyFromUtf8(address.key());
         this.historyKey = ByteString.copyFromUtf8(address.historyKey());
+        this.waitingKey = ByteString.copyFromUtf8(address.waitingKey());
         this.watches = new ScheduledThreadPoolExecutor(1, task -> {
             final Thread thread = new Thread(task, "quorate-ring-etcd");
             thread.setDaemon(true);
@@ -74,7 +76,10 @@ final class EtcdRingSource implements RingSource {
 
     @Override
     public @Nullable RingState read() throws IOException {
-        final KeyValue held = held();
+        return ringOf(held());
+    }
+
+    private static @Nullable RingState ringOf(final @Nullable KeyValue held) throws IOException {
         return held == null ? null : RingDocument.parse(held.getValue().toStringUtf8());
     }
 
@@ -88,8 +93,7 @@ final class EtcdRingSource implements RingSource {
     @Override
     public boolean publish(final RingState next) throws IOException {
         final KeyValue held = held();
-        final RingState current =
-                held == null ? null : RingDocument.parse(held.getValue().toStringUtf8());
+        final RingState current = ringOf(held);
         if (!RingSource.isSuccessor(current, next)) {
             return next.equals(current);
         }
@@ -111,14 +115,14 @@ final class EtcdRingSource implements RingSource {
 
     @Override
     public HistoryRecord readHistory() throws IOException {
-        return historyOf(heldHistory());
+        return historyOf(heldBeside(historyKey));
     }
 
-    private @Nullable KeyValue heldHistory() throws IOException {
+    private @Nullable KeyValue heldBeside(final ByteString at) throws IOException {
         try {
             final RangeResponse response = ask(
                     KVGrpc.getRangeMethod(),
-                    RangeRequest.newBuilder().setKey(historyKey).build());
+                    RangeRequest.newBuilder().setKey(at).build());
             return response.getKvsCount() == 0 ? null : response.getKvs(0);
         } catch (final IOException e) {
             // A role made for the ring's key alone must keep working. The write that follows fails, with a warning.
@@ -138,7 +142,7 @@ final class EtcdRingSource implements RingSource {
     @Override
     public HistoryRecord rememberHistory(final HistoryRecord more) throws IOException {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
-            final KeyValue held = heldHistory();
+            final KeyValue held = heldBeside(historyKey);
             final HistoryRecord before = historyOf(held);
             final HistoryRecord after = before.merge(more);
             if (after.equals(before) || replace(historyKey, held, HistoryDocument.format(after))) {
@@ -150,16 +154,37 @@ final class EtcdRingSource implements RingSource {
 
     @Override
     public void forgetHistory() throws IOException {
-        if (heldHistory() != null) {
+        delete(historyKey);
+    }
+
+    private void delete(final ByteString at) throws IOException {
+        if (heldBeside(at) != null) {
             ask(
                     KVGrpc.getDeleteRangeMethod(),
-                    DeleteRangeRequest.newBuilder().setKey(historyKey).build());
+                    DeleteRangeRequest.newBuilder().setKey(at).build());
         }
     }
 
     @Override
     public String historyLocation() {
         return "the etcd key " + address.historyKey();
+    }
+
+    @Override
+    public @Nullable RingState readWaiting() throws IOException {
+        return ringOf(heldBeside(waitingKey));
+    }
+
+    @Override
+    public void writeWaiting(final @Nullable RingState waiting) throws IOException {
+        if (waiting == null) {
+            delete(waitingKey);
+            return;
+        }
+        final ByteString text = ByteString.copyFromUtf8(RingDocument.format(waiting));
+        ask(
+                KVGrpc.getPutMethod(),
+                PutRequest.newBuilder().setKey(waitingKey).setValue(text).build());
     }
 
     private <Q, R> R ask(final MethodDescriptor<Q, R> method, final Q request) throws IOException {

@@ -90,13 +90,29 @@ final class ChangeCheckIT {
         for (final Change change : Change.values()) {
             assertWaits("cluster " + change.line(nodes.address(0), nodes.address(4)), "no member answers");
         }
-        try (Program command = begin(lineOf(Change.REWEIGHT))) {
+        try (Program command = begin(lineOf(Change.REZONE))) {
+            command.awaitOut("nothing published");
+            assertWaits(Change.REWEIGHT, "no member answers");
+            command.awaitErr("replaced it");
+        }
+        try (Program command = begin(lineOf(Change.REZONE))) {
+            command.awaitOut("nothing published");
+            nodes.succeed("rollback");
+            command.awaitErr("has taken this change back");
+        }
+        run("cluster resume --ring=" + ring).expect(0, "no change is under way");
+        assertWaits(Change.REWEIGHT, "no member answers");
+        assertTrue(status().contains("with nothing published"));
+        run("cluster resume --dry-run --ring=" + ring).expect(0, "would wait");
+        try (Program command = begin("cluster resume")) {
             command.awaitOut("nothing published");
             for (final int number : List.of(0, 1, 3)) {
                 nodes.launch(number);
             }
             NodeProcesses.succeed(command);
         }
+        run(lineOf(Change.REWEIGHT) + " --ring=" + ring).expect(0, "nothing to change");
+        assertFalse(Files.exists(temp.resolve("ring.json.waiting")));
         assertReadable(nodes.url());
     }
 
@@ -143,6 +159,8 @@ final class ChangeCheckIT {
             assertEquals(
                     1, shown.lines().filter(line -> line.contains("  down")).count(), shown);
             assertFalse(shown.contains("upgrade"), shown);
+            run("ring --json --target=quorate://" + nodes.address(0) + "," + tunnel.address() + OPTIONS)
+                    .expect(0, tunnel.address());
         }
     }
 

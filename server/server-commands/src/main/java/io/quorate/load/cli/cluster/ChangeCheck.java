@@ -102,7 +102,12 @@ final class ChangeCheck {
         final String dead = terms.access() + " --stopped " + silent.get(0);
         return waits + ". If that member is stopped for good, end this command, and run:" + System.lineSeparator()
                 + "  quorate cluster "
-                + (joining.isEmpty() ? "remove " + dead : "replace " + dead + " " + joining.get(0));
+                + (joining.isEmpty() ? "remove " + dead : "replace " + dead + " " + withZone(joining.get(0)));
+    }
+
+    private String withZone(final String member) {
+        final String zone = placement.node(placement.indexOf(member)).zone();
+        return zone.isEmpty() ? member : member + " --zone=" + ChangeCommand.forShell(zone);
     }
 
     /** For a dry run. */

@@ -6,6 +6,7 @@ import io.quorate.load.cli.option.node.RingSourceOption;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;
+import io.quorate.node.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ringsource.RingSource;
@@ -29,7 +30,7 @@ abstract class ChangeCommand implements Callable<Integer> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeCommand.class);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
-    private static final Set<String> OWN_OPTIONS = Set.of("--dry-run", "--stopped", "--force", "--weight");
+    private static final Set<String> OWN_OPTIONS = Set.of("--dry-run", "--stopped", "--force", "--weight", "--zone");
 
     @Spec
     CommandSpec spec;
@@ -54,9 +55,10 @@ abstract class ChangeCommand implements Callable<Integer> {
     /**
      * Runs the command on the current ring.
      *
+     * @throws IOException if the ring's source fails
      * @throws InterruptedException if the thread is interrupted
      */
-    abstract void run(RingState ring, ChangeDriver driver) throws InterruptedException;
+    abstract void run(RingState ring, ChangeDriver driver) throws IOException, InterruptedException;
 
     boolean isForced() {
         return false;
@@ -71,6 +73,16 @@ abstract class ChangeCommand implements Callable<Integer> {
         PlacementWarnings.ofChange(spec, ring, before, after);
         if (stopped && before.stream().allMatch(member -> MemberCommand.indexOf(after, member.name()) >= 0)) {
             PlacementWarnings.warn(spec, "--stopped has no effect, since no member leaves");
+        }
+    }
+
+    /** Scripts rely on the exit code of a dry run, so the members' answers do not change that. */
+    final void showCheck(final RingState ring, final List<NodeDescriptor> after, final ChangeDriver driver)
+            throws InterruptedException {
+        try {
+            driver.check(ring, MemberChange.step(ring, after)).report().forEach(this::say);
+        } catch (final CommandFailure refusal) {
+            say("would fail: " + refusal.getMessage());
         }
     }
 
@@ -97,7 +109,7 @@ abstract class ChangeCommand implements Callable<Integer> {
         }
     }
 
-    /** Those that another change needs too, as typed: how to reach the cluster, and the new member's zone. */
+    /** Those that another change needs too, as typed: how to reach the cluster. */
     private String optionsForAdvice() {
         return spec.commandLine().getParseResult().matchedOptionsSet().stream()
                 .filter(option -> !OWN_OPTIONS.contains(option.longestName()))
@@ -108,7 +120,7 @@ abstract class ChangeCommand implements Callable<Integer> {
                 .collect(Collectors.joining(" "));
     }
 
-    private static String forShell(final String value) {
+    static String forShell(final String value) {
         return value.matches("[\\w:/.,-]+") ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 

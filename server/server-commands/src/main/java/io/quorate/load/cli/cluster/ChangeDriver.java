@@ -4,6 +4,7 @@ import io.quorate.load.cli.members.MemberAnswer;
 import io.quorate.load.cli.option.node.RingSourceOption;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.program.FileErrors;
 import io.quorate.node.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
@@ -34,6 +35,7 @@ final class ChangeDriver {
     private final Function<Collection<NodeDescriptor>, Map<String, MemberAnswer>> finder;
     private final ChangeCheck.Terms terms;
     private final PrintWriter out;
+    private final WaitingChange unpublished;
     private final Semaphore ringChanges = new Semaphore(0);
 
     /** The members that the last question has not found. */
@@ -50,6 +52,7 @@ final class ChangeDriver {
         this.finder = finder;
         this.terms = terms;
         this.out = out;
+        this.unpublished = new WaitingChange(source);
         source.watch(ringChanges::release);
     }
 
@@ -86,6 +89,7 @@ final class ChangeDriver {
                 awaitEnd(ring);
             } else if (after.equals(ring.nodes())) {
                 printIfNew("nothing to change");
+                unpublished.describe(ring).ifPresent(other -> printIfNew("another change waits, which " + other));
                 awaitServed(ring);
                 return;
             } else {
@@ -101,15 +105,64 @@ final class ChangeDriver {
         final RingState changing = changing(ring, members);
         final ChangeCheck check = check(ring, members);
         final String obstacle = check.obstacle();
+        if (untilRead(() -> unpublished.isWithdrawn(ring, members))) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "somebody else has taken this change back, or replaced it: " + ClusterText.of(ring));
+        }
         if (obstacle != null) {
             printIfNew("waits before it " + MemberChange.describe(ring.nodes(), members) + ", with nothing published: "
-                    + obstacle + causes());
+                    + obstacle + causes() + recordWait(ring, members));
             pause();
             return null;
         }
         printIfNew(MemberChange.describe(ring.nodes(), members));
         publish(changing);
         return changing;
+    }
+
+    /** Returns a further line if that fails. */
+    private String recordWait(final RingState ring, final List<NodeDescriptor> members) {
+        try {
+            unpublished.record(ring, members);
+            return "";
+        } catch (final IOException e) {
+            return System.lineSeparator() + "  resume and rollback cannot see this change yet: " + FileErrors.of(e);
+        }
+    }
+
+    /** The members after the change that waits to follow this ring; null if none does. */
+    @Nullable
+    List<NodeDescriptor> findWaiting(final RingState ring) throws IOException {
+        return unpublished.find(ring);
+    }
+
+    /** Begins a waiting change as soon as that does no harm, and finishes it. */
+    void resumeWaiting(final RingState before, final List<NodeDescriptor> members) throws InterruptedException {
+        unpublished.adopt(before);
+        RingState ring = before;
+        while (ring.equals(before)) {
+            tryBegin(before, members);
+            ring = read();
+        }
+        if (!ring.former().isEmpty() && ring.nodes().equals(members)) {
+            ring = awaitEnd(ring);
+        }
+        checkOutcome(members, ring);
+        awaitServed(ring);
+    }
+
+    /** Cancels a waiting change, also if it has just begun. */
+    void undoWaiting(final RingState before, final List<NodeDescriptor> members)
+            throws IOException, InterruptedException {
+        unpublished.cancel();
+        final RingState ring = read();
+        if (!ring.former().isEmpty() && ring.nodes().equals(members)) {
+            undo(ring);
+            return;
+        }
+        checkOutcome(before.nodes(), ring);
+        printIfNew(ClusterText.of(ring));
     }
 
     /** Asks the members. Fails if they are not those of this source. */
@@ -251,22 +304,34 @@ final class ChangeDriver {
     /** Publishes a ring, unless another driver was faster. The next read shows which ring won. */
     private void publish(final RingState next) throws InterruptedException {
         try {
-            source.publish(next);
+            if (source.publish(next) && !next.former().isEmpty()) {
+                unpublished.onPublished();
+            }
         } catch (final IOException e) {
             printIfNew(e.getMessage() + "; trying again");
             pause();
         }
     }
 
-    /** Reads the current ring; retries while the source is unreachable. */
-    private RingState read() throws InterruptedException {
+    RingState read() throws InterruptedException {
+        return untilRead(() -> {
+            final RingState ring = source.read();
+            if (ring == null) {
+                throw RingSourceOption.noRing(source);
+            }
+            return ring;
+        });
+    }
+
+    private interface Read<T> {
+        T get() throws IOException;
+    }
+
+    /** Retries while the source is unreachable. */
+    private <T> T untilRead(final Read<T> read) throws InterruptedException {
         while (true) {
             try {
-                final RingState ring = source.read();
-                if (ring == null) {
-                    throw RingSourceOption.noRing(source);
-                }
-                return ring;
+                return read.get();
             } catch (final IOException e) {
                 printIfNew(e.getMessage() + "; waits until it is back, and the nodes serve on");
                 pause();

@@ -1,7 +1,6 @@
 package io.quorate.load.cli.cluster;
 
 import io.quorate.load.cli.members.PlacementWarnings;
-import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.node.MemberChange;
 import io.quorate.ring.HostPort;
@@ -9,19 +8,16 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import java.util.List;
 import java.util.function.Supplier;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** A command that computes a new member list from the current one. */
 abstract class MemberCommand extends ChangeCommand {
-    @Option(
-            names = "--force",
-            description =
-                    "Begin even if no member answers, or if an absent one leaves keys without a quorum during the change.")
-    private boolean isForced;
+    @Mixin
+    private final ForceOption force = new ForceOption();
 
     @Override
     final boolean isForced() {
-        return isForced;
+        return force.isForced;
     }
 
     /**
@@ -59,16 +55,6 @@ abstract class MemberCommand extends ChangeCommand {
             }
         } else {
             driver.change(this::after);
-        }
-    }
-
-    /** Scripts rely on the exit code of a dry run, so the members' answers do not change that. */
-    private void showCheck(final RingState ring, final List<NodeDescriptor> after, final ChangeDriver driver)
-            throws InterruptedException {
-        try {
-            driver.check(ring, MemberChange.step(ring, after)).report().forEach(this::say);
-        } catch (final CommandFailure refusal) {
-            say("would fail: " + refusal.getMessage());
         }
     }
 

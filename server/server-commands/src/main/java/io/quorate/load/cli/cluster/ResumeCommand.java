@@ -1,8 +1,12 @@
 package io.quorate.load.cli.cluster;
 
 import io.quorate.node.MemberChange;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
+import java.io.IOException;
+import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** Resumes the membership change that is under way. */
 @Command(
@@ -15,10 +19,18 @@ import picocli.CommandLine.Command;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class ResumeCommand extends ChangeCommand {
 
+    @Mixin
+    private final ForceOption force = new ForceOption();
+
     @Override
-    void run(final RingState ring, final ChangeDriver driver) throws InterruptedException {
+    boolean isForced() {
+        return force.isForced;
+    }
+
+    @Override
+    void run(final RingState ring, final ChangeDriver driver) throws IOException, InterruptedException {
         if (ring.former().isEmpty()) {
-            say("no change is under way: " + ClusterText.of(ring));
+            runOnWaiting(ring, driver);
             return;
         }
         review(ring, ring.former(), ring.nodes());
@@ -26,6 +38,24 @@ public final class ResumeCommand extends ChangeCommand {
             say(MemberChange.describe(ring.former(), ring.nodes()));
         } else {
             driver.finish(ring);
+        }
+    }
+
+    private void runOnWaiting(final RingState ring, final ChangeDriver driver)
+            throws IOException, InterruptedException {
+        final List<NodeDescriptor> members = driver.findWaiting(ring);
+        // A command that publishes its change also deletes the record.
+        final RingState latest = driver.read();
+        if (!latest.equals(ring)) {
+            run(latest, driver);
+        } else if (members == null) {
+            say("no change is under way: " + ClusterText.of(ring));
+        } else if (isDryRun()) {
+            say(MemberChange.describe(ring.nodes(), members));
+            showCheck(ring, members, driver);
+        } else {
+            review(ring, ring.nodes(), members);
+            driver.resumeWaiting(ring, members);
         }
     }
 }

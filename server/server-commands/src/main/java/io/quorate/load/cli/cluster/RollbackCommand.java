@@ -1,7 +1,10 @@
 package io.quorate.load.cli.cluster;
 
 import io.quorate.node.MemberChange;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
+import java.io.IOException;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** Rolls back the membership change that is under way. */
@@ -16,9 +19,9 @@ import picocli.CommandLine.Command;
 public final class RollbackCommand extends ChangeCommand {
 
     @Override
-    void run(final RingState ring, final ChangeDriver driver) throws InterruptedException {
+    void run(final RingState ring, final ChangeDriver driver) throws IOException, InterruptedException {
         if (ring.former().isEmpty()) {
-            say("no change is under way: " + ClusterText.of(ring));
+            runOnWaiting(ring, driver);
             return;
         }
         review(ring, ring.nodes(), ring.former());
@@ -26,6 +29,22 @@ public final class RollbackCommand extends ChangeCommand {
             say(MemberChange.describe(ring.nodes(), ring.former()));
         } else {
             driver.undo(ring);
+        }
+    }
+
+    private void runOnWaiting(final RingState ring, final ChangeDriver driver)
+            throws IOException, InterruptedException {
+        final List<NodeDescriptor> members = driver.findWaiting(ring);
+        // A command that publishes its change also deletes the record.
+        final RingState latest = driver.read();
+        if (!latest.equals(ring)) {
+            run(latest, driver);
+        } else if (members == null) {
+            say("no change is under way: " + ClusterText.of(ring));
+        } else if (isDryRun()) {
+            say(MemberChange.describe(members, ring.nodes()));
+        } else {
+            driver.undoWaiting(ring, members);
         }
     }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -58,9 +59,11 @@ public final class StatusCommand implements Callable<Integer> {
         final List<NodeDescriptor> all = new ArrayList<>(ring.nodes());
         ring.former().stream().filter(node -> !isIn(all, node)).forEach(all::add);
         final Map<String, MemberAnswer> answers;
+        final Optional<String> waiting;
         try (RingSource opened = source.open();
                 MemberFinder members = access.open(opened, timeout)) {
             answers = members.find(all);
+            waiting = new WaitingChange(opened).describe(ring);
         }
         final PrintWriter out = spec.commandLine().getOut();
         out.println("epoch    " + ring.epoch());
@@ -68,6 +71,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (!ring.former().isEmpty()) {
             out.println("change   " + MemberChange.describe(ring.former(), ring.nodes()));
         }
+        waiting.ifPresent(change -> out.println("change   " + change));
         boolean ok = true;
         for (final NodeDescriptor node : all) {
             final MemberAnswer answer = Objects.requireNonNull(answers.get(node.name()));
