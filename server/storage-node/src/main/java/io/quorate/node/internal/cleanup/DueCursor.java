@@ -10,6 +10,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Reads the records that a {@link DueIndex} points to, a batch at a time. A pass begins where the last one has stopped,
@@ -32,7 +34,11 @@ final class DueCursor {
     // From so many due ranges, one scan is cheaper than a search for each, unless it meets too much else.
     private static final int MIN_JOINED_RANGES = 32;
     private static final int MAX_RECORDS_PER_RANGE = 5;
-    private static final int MAX_BYTES_PER_RANGE = 2 << 10;
+    private static final int MAX_MEAN_RECORD_BYTES = 512;
+    private static final int EMPTY_STORE_BYTES = 1 << 20;
+
+    /** A slow disk must not keep the thread from other calls to peers. */
+    private static final long MAX_READING_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final DueIndex index;
     private final StorageEngine engine;
@@ -86,7 +92,7 @@ final class DueCursor {
     }
 
     /** The next records, due or not. The caller must put those that still need cleaning back into the index. */
-    List<PeerEntry> next() {
+    List<PeerEntry> next(final LongSupplier elapsedNs) {
         final List<PeerEntry> batch = new ArrayList<>();
         long bytes = 0;
         while (hasNext() && bytes < batchBytes) {
@@ -98,6 +104,9 @@ final class DueCursor {
                     batch.add(records.remove());
                 }
             } else if (!ranges.isEmpty()) {
+                if (bytes > 0 && elapsedNs.getAsLong() > MAX_READING_NS) {
+                    break;
+                }
                 readPage();
                 bytes += records.isEmpty() ? EMPTY_RANGE_BYTES : 0;
             } else {
@@ -113,7 +122,7 @@ final class DueCursor {
         final long inAllShards = (long) due.size() * DueIndex.SHARDS;
         final boolean isDense = due.size() >= MIN_JOINED_RANGES
                 && engine.entryCount() <= inAllShards * MAX_RECORDS_PER_RANGE
-                && engine.usedBytes() <= inAllShards * MAX_BYTES_PER_RANGE;
+                && engine.usedBytes() <= EMPTY_STORE_BYTES + engine.entryCount() * MAX_MEAN_RECORD_BYTES;
         return isDense ? List.of(DueIndex.rangeOf(shard)) : due;
     }
 

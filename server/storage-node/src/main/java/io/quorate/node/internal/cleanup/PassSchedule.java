@@ -112,7 +112,7 @@ final class PassSchedule {
             return;
         }
         final long beganNs = peers.nowNs();
-        final List<PeerEntry> batch = stage.cursor().next();
+        final List<PeerEntry> batch = stage.cursor().next(() -> peers.nowNs() - beganNs);
         // A backlog leaves the processor and the disk to clients for as long as it has read.
         final long pauseNs = store.isNearlyFull() ? 0 : peers.nowNs() - beganNs;
         stage.clean(batch, members, isDone -> peers.after(pauseNs, () -> step(() -> continuePass(members, isDone))));
