@@ -766,6 +766,7 @@ public final class QuorateClient implements AutoCloseable {
      * A batch is in flight up to its last key. Waits for leases fail at once, and leave their queues within the drain. Leases from {@code acquire} are not released.
      *
      * <p>It first waits for work under {@code withLease}, unless this thread is running that work. Meanwhile it refuses only new leases.
+     * Of several closes, the earliest deadline ends that wait.
      *
      * @param drain the longest wait for operations in flight, 0 to 24 hours; an interrupt ends it
      * @throws IllegalStateException on a thread that the client itself needs

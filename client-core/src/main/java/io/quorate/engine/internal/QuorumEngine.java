@@ -615,7 +615,7 @@ public final class QuorumEngine implements Engine {
     public void close(final long drainNs) {
         final boolean isFirst = atomic.work().tryBeginClose();
         final long deadlineNs = env.nowNs() + drainNs;
-        if (!isFirst && (atomic.work().isOnThread() || onTransportThread())) {
+        if (!isFirst && atomic.work().isOnThread()) {
             // The first close may be waiting for this very thread, and for other work.
             return;
         }

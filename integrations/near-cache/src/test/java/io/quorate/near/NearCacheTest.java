@@ -51,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -591,11 +592,13 @@ class NearCacheTest {
         clients.add(reader);
         final NearView<?> cache = kind.build(near(reader).refreshAhead());
         final Runnable awaitFeed = () -> {
-            kind.map(writer).put("marker", 1);
-            Poll.until(
-                    "the change has come", () -> kind.byQuorum(writer, "marker").equals(cache.get(kind.key("marker"))));
+            final String marker = UUID.randomUUID().toString();
+            final Object absent = cache.get(kind.key(marker));
+            Poll.until("a change has come", () -> {
+                kind.map(writer).put(marker, 1);
+                return !absent.equals(cache.get(kind.key(marker)));
+            });
         };
-        awaitFeed.run();
         awaitFeed.run();
         assertEquals(cache.get(KEY), cache.get(KEY));
         kind.map(writer).put("key", 1);
