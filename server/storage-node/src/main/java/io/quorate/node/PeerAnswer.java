@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param entries the page
  * @param next start of the next page, or null at the end of the range
  * @param checksum {@link #checksumOf} the entries, computed where they were read
- * @param equalParts a bit for each of the {@link PeerCall#digests} that is equal at this node
+ * @param equalParts a bit for each of the {@link PeerCall#digests} that is equal at this node. For a {@link PurgeStep#CONFIRM}
+ *     without keys, 1 if it holds only keys for which it is a replica
  * @param tombstoneGraceMs as in the node's {@link NodeConfig}
  * @param isDamaged whether the records from the start of the page to {@code next} are unreadable, and so missing
  * @param fingerprint that of the ring that the node serves; null from a release that does not send it

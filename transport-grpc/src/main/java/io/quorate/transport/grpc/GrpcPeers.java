@@ -116,7 +116,7 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
             return;
         }
         final boolean readsKeys =
-                call.limitCount() > 0 || call.digests() != null || !call.keys().isEmpty();
+                call.limitCount() > 0 || call.digests() != null || !call.keys().isEmpty() || call.purgeStep() != null;
         ReplicaGrpc.newStub(channel)
                 .withDeadlineAfter(readsKeys ? PAGE_TIMEOUT_NS : TIMEOUT_NS, TimeUnit.NANOSECONDS)
                 .scan(StoreMessages.of(call), new Answer(member, channel, callback, mayBeStale ? call : null));

@@ -345,6 +345,14 @@ final class AtomicBugs {
                     script(PurgeScriptsTest.class, "shouldBringNoTombstoneBackWhenTwoMembersPurgeAtOnce"),
                     in("AtomicPurge", ".filter(steps::hasRecordOf)", "")),
             bug(
+                    "STRAY_OVERLOOKED",
+                    script(PurgeScriptsTest.class, "shouldFindAStrayValueWhenManyKeysDie"),
+                    in("StrayRecords", "&& isEmpty(range)", "")),
+            bug(
+                    "STRAYS_OF_AN_OLDER_PASS",
+                    script(PurgeScriptsTest.class, "shouldFindAStrayValueWhenManyKeysDie"),
+                    in("AtomicPurge", "forgetStrays();", "")),
+            bug(
                     "SILENT_MEMBER_IGNORED",
                     script(PurgeScriptsTest.class, "shouldFreeOnlyTheValueWhenAFormerReplicaIsDown"),
                     in("FloorAgreement", "\"does not answer\"", "null")),

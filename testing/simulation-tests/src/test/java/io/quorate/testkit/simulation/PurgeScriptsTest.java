@@ -168,6 +168,55 @@ final class PurgeScriptsTest {
     }
 
     @Test
+    void shouldAskOnlyReplicasWhenNoMemberHasStrays() {
+        start(6);
+        final int count = letManyDie();
+        final int[] asked = new int[1];
+        final RingSnapshot ring = RingSnapshot.of(node(0).node.ringState(), RingConfig.DEFAULT);
+        nodes.forEach(node -> node.delayNs = (call, other) -> {
+            call.keys().forEach(record -> asked[0] += isReplica(ring, other, record.key()) ? 0 : 1);
+            return 1;
+        });
+
+        awaitPurge();
+
+        assertAllEmpty();
+        // A pass with few records still asks the three others.
+        assertTrue(asked[0] < count, asked[0] + " questions to others");
+    }
+
+    private static boolean isReplica(final RingSnapshot ring, final ScriptedNode node, final byte[] key) {
+        return ring.rankOf(ring.slotOf(ring.hash(key, 0, key.length)), ring.indexOf(node.name)) >= 0;
+    }
+
+    @Test
+    void shouldFindAStrayValueWhenManyKeysDie() {
+        start(4);
+        letManyDie();
+        awaitPurge();
+        putForEver(0, 1, 2, 3);
+        letDie(0, 1, 2);
+        letManyDie();
+
+        awaitPurge();
+
+        assertAllEmpty();
+    }
+
+    /** Each on its replicas. Returns their number. */
+    private int letManyDie() {
+        final int count = 4_000;
+        final RingSnapshot ring = RingSnapshot.of(node(0).node.ringState(), RingConfig.DEFAULT);
+        for (int i = 0; i < count; i++) {
+            final byte[] key = LoadedCluster.key(i);
+            final IntStream replicas =
+                    IntStream.range(0, nodes.size()).filter(number -> isReplica(ring, node(number), key));
+            put(key, node(0).clock.wallMs() + 1_000, replicas.toArray());
+        }
+        return count;
+    }
+
+    @Test
     void shouldFreeOnlyTheValueWhenAFormerReplicaIsDown() {
         start(4);
         putForEver(0, 1, 2, 3);

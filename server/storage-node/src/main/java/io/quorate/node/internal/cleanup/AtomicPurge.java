@@ -4,17 +4,21 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.PurgeStep;
 import io.quorate.node.internal.peer.PeerRequest;
+import io.quorate.node.internal.peer.PeerRequest.PurgeAtomic;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PurgeSteps;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.StoreRecord;
 import io.quorate.version.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +55,9 @@ final class AtomicPurge implements Stage {
     /** A missing tombstone is sent after this share of the interval between passes. */
     private static final int STORE_DELAY_SHARE = 20;
 
+    /** From so many records in a pass, one question about strays is cheaper than to ask all members about each key. */
+    private static final int MANY_RECORDS = 1_000;
+
     private final LocalStore store;
     private final FloorAgreement floors;
     private final Peers peers;
@@ -59,6 +66,11 @@ final class AtomicPurge implements Stage {
     private final DueCursor cursor;
     private final AtomicLong purgedCount = new AtomicLong();
     private long floor;
+
+    /** The stores that have said in this pass that they hold only keys for which they are replicas. */
+    private Map<String, StoreRecord> withoutStrays = Map.of();
+
+    private long candidateCount;
 
     /** Records up to this time are visited in this pass. */
     private long dueMs;
@@ -92,11 +104,17 @@ final class AtomicPurge implements Stage {
             return false;
         }
         floor = floors.confirmedFloor();
+        forgetStrays();
         final long floorMs = HybridLogicalClock.wallMsOf(floor);
         // The floor of an idle cluster stands still, but postponed promises must become due.
         dueMs = floorMs > store.due().newestTombstoneMs() ? Math.max(floorMs, horizonAtMs()) : floorMs;
         cursor.beginPass(dueMs);
         return true;
+    }
+
+    private void forgetStrays() {
+        withoutStrays = Map.of();
+        candidateCount = 0;
     }
 
     @Override
@@ -109,17 +127,32 @@ final class AtomicPurge implements Stage {
                 store.due().note(record);
             }
         }
+        final RingSnapshot ring = members.ring();
+        final boolean wereFew = candidateCount < MANY_RECORDS;
+        candidateCount += candidates.size();
         if (candidates.isEmpty()) {
             then.accept(true);
-            return;
+        } else if (wereFew && candidateCount >= MANY_RECORDS && ring.nodeCount() > ring.replicaCount()) {
+            Members.ask(peers, ring, members.self(), member -> PurgeAtomic.aboutStrays(ring.epoch()), answered -> {
+                withoutStrays = floors.isAgreed(answered) ? answered.storesWith(PurgeAtomic::showsNoStrays) : Map.of();
+                confirm(candidates, members, then);
+            });
+        } else {
+            confirm(candidates, members, then);
         }
+    }
+
+    private void confirm(final List<PeerEntry> candidates, final Members members, final Consumer<Boolean> then) {
         final HeldStates held = new HeldStates(members.ring(), candidates);
         final List<PeerEntry> states = held.questions();
-
-        final PeerRequest confirm = new PeerRequest.PurgeAtomic(members.ring().epoch(), PurgeStep.CONFIRM, states);
-        Members.ask(peers, members.ring(), members.self(), confirm, answered -> {
+        final Function<String, PeerRequest> requestTo = member -> new PurgeAtomic(
+                members.ring().epoch(),
+                PurgeStep.CONFIRM,
+                withoutStrays.containsKey(member) ? held.questionsForReplica(member) : states);
+        Members.ask(peers, members.ring(), members.self(), requestTo, answered -> {
             // This store last, to see what another member has purged meanwhile.
-            final List<PeerEntry> own = floors.isAgreed(answered) ? steps.confirm(states, floor) : null;
+            final List<PeerEntry> own =
+                    floors.isAgreed(answered) && answered.include(withoutStrays) ? steps.confirm(states, floor) : null;
 
             if (own == null) {
                 candidates.forEach(store.due()::note);
@@ -211,7 +244,7 @@ final class AtomicPurge implements Stage {
         if (!records.isEmpty()) {
             peers.call(
                     member,
-                    new PeerRequest.PurgeAtomic(members.ring().epoch(), step, records),
+                    new PurgeAtomic(members.ring().epoch(), step, records),
                     answer -> {},
                     problem -> LOG.debug("{} has missed a step of a purge: {}", member, problem));
         }

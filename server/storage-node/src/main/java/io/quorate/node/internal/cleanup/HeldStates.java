@@ -37,6 +37,16 @@ final class HeldStates {
         return keys().stream().map(OfKey::question).toList();
     }
 
+    /** Only the keys of which a member is a replica; but at least one, since no key at all is another question. */
+    List<PeerEntry> questionsForReplica(final String member) {
+        final int index = ring.indexOf(member);
+        final List<PeerEntry> own = keys().stream()
+                .filter(key -> key.isReplica(index))
+                .map(OfKey::question)
+                .toList();
+        return own.isEmpty() ? List.of(keys().iterator().next().question()) : own;
+    }
+
     void add(final String member, final List<PeerEntry> held) {
         final int index = ring.indexOf(member);
         for (final PeerEntry record : held) {

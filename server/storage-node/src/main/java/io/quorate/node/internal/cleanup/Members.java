@@ -5,10 +5,14 @@ import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.StoreRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The members of a ring, and their answers to one request.
@@ -23,7 +27,7 @@ record Members(RingSnapshot ring, String self, Map<String, PeerAnswer> answers) 
             final Peers peers,
             final RingSnapshot ring,
             final String self,
-            final PeerRequest request,
+            final Function<String, PeerRequest> requestTo,
             final Consumer<Members> then) {
         final Members members = new Members(ring, self, new TreeMap<>());
         final List<String> others = members.others();
@@ -36,7 +40,7 @@ record Members(RingSnapshot ring, String self, Map<String, PeerAnswer> answers) 
         for (final String member : others) {
             peers.call(
                     member,
-                    request,
+                    requestTo.apply(member),
                     answer -> {
                         members.answers.put(member, answer);
                         onEnd.run();
@@ -51,5 +55,18 @@ record Members(RingSnapshot ring, String self, Map<String, PeerAnswer> answers) 
                 .map(NodeDescriptor::name)
                 .filter(name -> !name.equals(self))
                 .toList();
+    }
+
+    /** The stores that have given such an answer, by member. */
+    Map<String, StoreRecord> storesWith(final Predicate<PeerAnswer> isWanted) {
+        return answers.entrySet().stream()
+                .filter(answer -> isWanted.test(answer.getValue()))
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, answer -> answer.getValue().self()));
+    }
+
+    /** Whether all these stores have answered, and none has restarted. */
+    boolean include(final Map<String, StoreRecord> stores) {
+        return storesWith(answer -> true).entrySet().containsAll(stores.entrySet());
     }
 }

@@ -96,7 +96,7 @@ final class PassSchedule {
                     peers,
                     ring.snapshot(),
                     store.config().selfName(),
-                    new PeerRequest.Handshake(false),
+                    member -> new PeerRequest.Handshake(false),
                     members -> step(() -> continuePass(members, stage.beginPass(members))));
         } else {
             checkLater();

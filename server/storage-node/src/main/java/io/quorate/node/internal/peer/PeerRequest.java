@@ -129,6 +129,17 @@ public sealed interface PeerRequest {
      * @param records names and versions
      */
     record PurgeAtomic(long epoch, PurgeStep step, List<PeerEntry> records) implements PeerRequest {
+
+        /** Asks whether the peer holds only keys for which it is a replica. */
+        public static PurgeAtomic aboutStrays(final long epoch) {
+            return new PurgeAtomic(epoch, PurgeStep.CONFIRM, List.of());
+        }
+
+        /** For the answer to {@link #aboutStrays}. Older releases leave the field at 0. */
+        public static boolean showsNoStrays(final PeerAnswer answer) {
+            return answer.equalParts() == 1;
+        }
+
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
             return aboutKeys(from, epoch, records, false, history, step);

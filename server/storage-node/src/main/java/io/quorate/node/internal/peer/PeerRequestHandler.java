@@ -43,6 +43,7 @@ public final class PeerRequestHandler {
     private final LocalStore store;
     private final NodeRing nodeRing;
     private final DigestMatcher matcher;
+    private final StrayRecords strays;
     private final StoreRoster roster;
     private final StoreHistory history;
     private final ClusterIdentity identity;
@@ -60,6 +61,7 @@ public final class PeerRequestHandler {
         this.store = store;
         this.nodeRing = nodeRing;
         this.matcher = new DigestMatcher(store, env);
+        this.strays = new StrayRecords(store, env::nowNs);
         this.roster = roster;
         this.history = history;
         this.identity = identity;
@@ -89,7 +91,7 @@ public final class PeerRequestHandler {
         }
         // In an older ring, this node may still acknowledge writes that the caller would miss.
         final boolean isSameEpoch = call.ringEpoch() == 0 || call.ringEpoch() == served.epoch;
-        final Result result = isTrusted && isSameEpoch ? serve(request) : Result.REFUSED;
+        final Result result = isTrusted && isSameEpoch ? serve(request, served) : Result.REFUSED;
         if (result.page().isDamaged() && call.history() == null) {
             throw new IllegalStateException(
                     "a record is damaged, and the release of " + from.member() + " cannot skip it");
@@ -160,7 +162,7 @@ public final class PeerRequestHandler {
         return theirs != null && (own.isSettled() ? own.id().equals(theirs.id()) : theirs.origin() != Origin.FOUNDED);
     }
 
-    private Result serve(final PeerRequest request) {
+    private Result serve(final PeerRequest request, final ServedRing served) {
         if (request instanceof PeerRequest.Page page) {
             return new Result(true, new PageReader(store).read(page.range(), page.limitCount(), true), 0);
         }
@@ -168,7 +170,7 @@ public final class PeerRequestHandler {
             return compare(comparison.digests(), comparison.range());
         }
         if (request instanceof PeerRequest.PurgeAtomic purge) {
-            return purgeAtomic(purge.step(), purge.records());
+            return purgeAtomic(purge.step(), purge.records(), served);
         }
         if (request instanceof PeerRequest.LookUp lookUp) {
             return isPulling() ? Result.REFUSED : lookUp(lookUp.keys());
@@ -217,13 +219,18 @@ public final class PeerRequestHandler {
         return Result.DONE;
     }
 
-    private Result purgeAtomic(final PurgeStep step, final List<PeerEntry> records) {
+    private Result purgeAtomic(final PurgeStep step, final List<PeerEntry> records, final ServedRing served) {
         final PurgeSteps steps = new PurgeSteps(store);
         final long floor = history.get().confirmedFloor();
         switch (step) {
             case CONFIRM -> {
                 final List<PeerEntry> held = steps.confirm(records, floor);
-                return held == null ? Result.REFUSED : new Result(true, new PageReader.Page(held, null, false), 0);
+                if (held == null) {
+                    return Result.REFUSED;
+                }
+                // A page in flight may be from an older ring.
+                final boolean hasNoStrays = records.isEmpty() && !isPulling() && strays.areNone(served.state, floor);
+                return new Result(true, new PageReader.Page(held, null, false), hasNoStrays ? 1 : 0);
             }
             case STORE -> steps.store(records, floor);
             case DROP -> steps.drop(records, floor, tally -> {});

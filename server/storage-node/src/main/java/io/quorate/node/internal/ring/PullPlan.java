@@ -1,6 +1,5 @@
 package io.quorate.node.internal.ring;
 
-import io.quorate.node.RingPlace;
 import io.quorate.ring.RingSnapshot;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -194,45 +193,19 @@ public final class PullPlan {
 
         /** The ranges that the store lacks, and for which the members are too few. */
         public List<Range> missing() {
-            return rangesOf(slot -> lacks(slot) && !includes(slot));
+            return Range.ofSlots(ring, slot -> lacks(slot) && !includes(slot));
         }
     }
 
     /** All ranges that the store lacks. */
     public List<Range> lacking() {
-        return rangesOf(this::lacks);
+        return Range.ofSlots(ring, this::lacks);
     }
 
     /** The ranges that this store lacks and another member has. */
     public List<Range> sharedWith(final String member) {
         final int other = ring.indexOf(member);
-        return rangesOf(slot -> other >= 0 && other != self && lacks(slot) && canSupply(slot, other));
-    }
-
-    private List<Range> rangesOf(final IntPredicate slots) {
-        final List<Range> ranges = new ArrayList<>();
-        final int last = ring.tokenCount() - 1;
-        long from = 0;
-        boolean open = false;
-        // The ring wraps around: the first slot also holds the tokens after the last one.
-        for (int i = 0; i <= last + 1; i++) {
-            final int slot = i > last ? 0 : i;
-            final long start = i == 0 ? 0 : ring.token(i - 1) + 1;
-            if (i > 0 && start == 0) {
-                break;
-            }
-            final boolean shared = slots.test(slot);
-            if (shared && !open) {
-                from = start;
-            } else if (!shared && open && start != from) {
-                ranges.add(new Range(RingPlace.of(from), RingPlace.of(start)));
-            }
-            open = shared;
-        }
-        if (open) {
-            ranges.add(Range.of(from, -1));
-        }
-        return ranges;
+        return Range.ofSlots(ring, slot -> other >= 0 && other != self && lacks(slot) && canSupply(slot, other));
     }
 
     public boolean lacks(final int slot) {

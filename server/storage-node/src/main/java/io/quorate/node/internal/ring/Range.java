@@ -1,9 +1,11 @@
 package io.quorate.node.internal.ring;
 
 import io.quorate.node.RingPlace;
+import io.quorate.ring.RingSnapshot;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * A range of the ring.
@@ -19,6 +21,33 @@ public record Range(byte[] start, byte[] end) {
     /** The range from one token to another one, both included and unsigned. */
     public static Range of(final long firstToken, final long lastToken) {
         return new Range(RingPlace.of(firstToken), lastToken == -1 ? new byte[0] : RingPlace.of(lastToken + 1));
+    }
+
+    /** The ranges of some slots of a ring, with neighbours joined. */
+    public static List<Range> ofSlots(final RingSnapshot ring, final IntPredicate slots) {
+        final List<Range> ranges = new ArrayList<>();
+        final int last = ring.tokenCount() - 1;
+        long from = 0;
+        boolean open = false;
+        // The ring wraps around: the first slot also holds the tokens after the last one.
+        for (int i = 0; i <= last + 1; i++) {
+            final int slot = i > last ? 0 : i;
+            final long start = i == 0 ? 0 : ring.token(i - 1) + 1;
+            if (i > 0 && start == 0) {
+                break;
+            }
+            final boolean isChosen = slots.test(slot);
+            if (isChosen && !open) {
+                from = start;
+            } else if (!isChosen && open && start != from) {
+                ranges.add(new Range(RingPlace.of(from), RingPlace.of(start)));
+            }
+            open = isChosen;
+        }
+        if (open) {
+            ranges.add(Range.of(from, -1));
+        }
+        return ranges;
     }
 
     public long firstToken() {
