@@ -636,6 +636,7 @@ public final class QuorumEngine implements Engine {
     }
 
     private void drainAndStop(final long deadlineNs) {
+        shards.beginDrain();
         atomic.background().close();
         watches.close();
         atomic.endWaits();

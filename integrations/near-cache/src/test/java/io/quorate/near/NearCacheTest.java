@@ -587,8 +587,10 @@ class NearCacheTest {
     @ParameterizedTest
     @EnumSource(names = {"PLAIN", "ATOMIC"})
     void shouldLetItsClientCloseAtOnceWhenOnlyARefreshHangs(final Kind kind) {
-        final QuorateClient reader =
-                cluster.clientBuilder().requestTimeout(HOUR).connect();
+        final QuorateClient reader = cluster.clientBuilder()
+                .requestTimeout(HOUR)
+                .attemptTimeout(HOUR)
+                .connect();
         clients.add(reader);
         final NearView<?> cache = kind.build(near(reader).refreshAhead());
         final Runnable awaitFeed = () -> {

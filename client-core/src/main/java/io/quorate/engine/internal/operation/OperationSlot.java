@@ -909,6 +909,11 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
                 disownAll();
             }
         }
+        final boolean isRead = operation == OperationCodes.GET || operation == OperationCodes.ATOMIC_GET;
+        if (state.decision() == Decision.CANCELLED && isRead && shards.isDraining()) {
+            // Nobody needs its replies, and the close would wait for them.
+            disownAll();
+        }
         if (!state.isRetired()) {
             takeLingeringPlace();
         }

@@ -64,6 +64,8 @@ public final class Shards implements ReplyReceiver {
     private final AtomicBoolean hasOwnThread = new AtomicBoolean();
     private volatile boolean hasTimer = true;
 
+    private volatile boolean isDraining;
+
     public Shards(
             final List<? extends LentLoop> loops,
             final SlotPool<?> slots,
@@ -470,6 +472,15 @@ public final class Shards implements ReplyReceiver {
             access.shard.close();
         }
         signalAll(ShardAccess.SWEEP);
+    }
+
+    /** The client is closing, and waits for its last operations. */
+    public void beginDrain() {
+        isDraining = true;
+    }
+
+    public boolean isDraining() {
+        return isDraining;
     }
 
     /** Whether every shard with operations has failed them, and has returned from their callbacks. */
