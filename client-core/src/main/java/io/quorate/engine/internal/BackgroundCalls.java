@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p><b>Threads.</b> Thread-safe. No call is cancelled under the lock.
  */
+@SuppressWarnings("CollectionUndefinedEquality") // futures compare by identity
 public final class BackgroundCalls {
 
     private final Set<CompletableFuture<?>> open = new LinkedHashSet<>();
