@@ -14,7 +14,6 @@ import io.quorate.ring.StoreRecord;
 import io.quorate.version.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -68,7 +67,7 @@ final class AtomicPurge implements Stage {
     private long floor;
 
     /** The stores that have said in this pass that they hold only keys for which they are replicas. */
-    private Map<String, StoreRecord> withoutStrays = Map.of();
+    private List<StoreRecord> withoutStrays = List.of();
 
     private long candidateCount;
 
@@ -112,8 +111,12 @@ final class AtomicPurge implements Stage {
         return true;
     }
 
+    private boolean hasNoStrays(final String member) {
+        return withoutStrays.stream().map(StoreRecord::member).anyMatch(member::equals);
+    }
+
     private void forgetStrays() {
-        withoutStrays = Map.of();
+        withoutStrays = List.of();
         candidateCount = 0;
     }
 
@@ -134,7 +137,7 @@ final class AtomicPurge implements Stage {
             then.accept(true);
         } else if (wereFew && candidateCount >= MANY_RECORDS && ring.nodeCount() > ring.replicaCount()) {
             Members.ask(peers, ring, members.self(), member -> PurgeAtomic.aboutStrays(ring.epoch()), answered -> {
-                withoutStrays = floors.isAgreed(answered) ? answered.storesWith(PurgeAtomic::showsNoStrays) : Map.of();
+                withoutStrays = floors.isAgreed(answered) ? answered.storesWith(PurgeAtomic::showsNoStrays) : List.of();
                 confirm(candidates, members, then);
             });
         } else {
@@ -148,7 +151,7 @@ final class AtomicPurge implements Stage {
         final Function<String, PeerRequest> requestTo = member -> new PurgeAtomic(
                 members.ring().epoch(),
                 PurgeStep.CONFIRM,
-                withoutStrays.containsKey(member) ? held.questionsForReplica(member) : states);
+                hasNoStrays(member) ? held.questionsForReplica(member) : states);
         Members.ask(peers, members.ring(), members.self(), requestTo, answered -> {
             // This store last, to see what another member has purged meanwhile.
             final List<PeerEntry> own =

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The members of a ring, and their answers to one request.
@@ -57,16 +56,13 @@ record Members(RingSnapshot ring, String self, Map<String, PeerAnswer> answers) 
                 .toList();
     }
 
-    /** The stores that have given such an answer, by member. */
-    Map<String, StoreRecord> storesWith(final Predicate<PeerAnswer> isWanted) {
-        return answers.entrySet().stream()
-                .filter(answer -> isWanted.test(answer.getValue()))
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, answer -> answer.getValue().self()));
+    /** The stores that have given such an answer. */
+    List<StoreRecord> storesWith(final Predicate<PeerAnswer> isWanted) {
+        return answers.values().stream().filter(isWanted).map(PeerAnswer::self).toList();
     }
 
     /** Whether all these stores have answered, and none has restarted. */
-    boolean include(final Map<String, StoreRecord> stores) {
-        return storesWith(answer -> true).entrySet().containsAll(stores.entrySet());
+    boolean include(final List<StoreRecord> stores) {
+        return storesWith(answer -> true).containsAll(stores);
     }
 }
