@@ -6,6 +6,7 @@ import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.window.Flight;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
+import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Chain;
 import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.quorum.internal.atomic.KeyMachine;
@@ -244,8 +245,10 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     }
 
     private void onResult(final PhaseResult result, final OpenPhase ended) {
+        long acceptNs = 0;
         if (isInWindow && result instanceof PhaseResult.Answered answered) {
             drivers.window.onAnswer(ended.phase, answered, flight);
+            acceptNs = drivers.window.acceptNsAfter(answered, flight);
         } else if (isInWindow) {
             drivers.window.onFailure(key, flight, ended.deadlineNs, nowNs());
         }
@@ -255,6 +258,22 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         drivers.due(this);
         untaken = result;
         guard(KeyDriver::passResult);
+        if (acceptNs > 0) {
+            shedWritesDueBefore(nowNs() + acceptNs);
+        }
+    }
+
+    /** Their accept would probably end in doubt, and take capacity from others. */
+    private void shedWritesDueBefore(final long endNs) {
+        for (final Proposal proposal : machine.waiting()) {
+            final AtomicCall call = (AtomicCall) proposal;
+            final boolean isNewWrite = call.kind != OperationKind.ATOMIC_GET && call.attempts().isEmpty();
+            if (isNewWrite && !call.handler.isUrgent() && call.deadlineNs() - endNs < 0) {
+                machine.drop(call);
+                drivers.window.limit.shedding().onFailure(call.timeoutNs(), nowNs());
+                drivers.answers.failUnsent(call);
+            }
+        }
     }
 
     private void passResult() {

@@ -89,6 +89,13 @@ final class RoundWindow implements AdaptiveLimit.Load {
         flight.earlierPhaseNs(0);
     }
 
+    /** The time that the accept after this answer needs; 0 without an overload, or if none follows. */
+    long acceptNsAfter(final PhaseResult.Answered answer, final Flight flight) {
+        return answer.kind() == ReplicaRequest.PREPARE && answer.isWon()
+                ? limit.nextPhaseNs(flight, answer.clocks().answeredNs())
+                : 0;
+    }
+
     private static long lengthOf(final byte @Nullable [] state) {
         return state == null ? 0 : state.length;
     }

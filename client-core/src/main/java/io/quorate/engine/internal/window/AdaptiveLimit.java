@@ -151,6 +151,18 @@ public final class AdaptiveLimit {
         return isControlled() || (limit != NONE && flight.delayNs(nowNs) < answerDelayNs / 2);
     }
 
+    /**
+     * The time that the phase after this one needs; 0 unless the limit is controlled. A lone operation takes its chance, or its client
+     * would lose its share.
+     */
+    public long nextPhaseNs(final Flight flight, final long nowNs) {
+        if (!isControlled() || load.underWay() <= 1) {
+            return 0;
+        }
+        final long delayNs = Math.max(flight.delayNs(nowNs), answerDelayNs);
+        return delayNs + delayNs / 2;
+    }
+
     public Shedding shedding() {
         return shedding;
     }
@@ -255,7 +267,9 @@ public final class AdaptiveLimit {
         // The queue of a burst rises too, but nothing adds to it.
         final boolean keepsSending = bound.ageNs(flight) > promptNs || isPressing();
         final boolean areAllSlow = delayNs > horizonNs / (1 + phases) && nowNs - promptAnswerNs > 2 * promptNs;
-        risenNs = finding == DelayTrend.Finding.RISING && keepsSending ? nowNs : risenNs;
+        // Once some clients have yielded, the queue of the others stops growing, but stays.
+        final boolean isStanding = phases > 1 && finding == DelayTrend.Finding.DIP && nowNs - promptAnswerNs > settings.timeoutNs();
+        risenNs = (finding == DelayTrend.Finding.RISING || isStanding) && keepsSending ? nowNs : risenNs;
         // Not only at a step, or the clients that act first would leave the nodes to the others.
         if (areAllSlow && nowNs - risenNs < settings.timeoutNs() / 2) {
             beginControl(delayNs, nowNs);

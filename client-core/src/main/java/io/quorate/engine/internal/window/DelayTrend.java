@@ -14,6 +14,8 @@ final class DelayTrend {
     enum Finding {
         NOTHING,
         RISING,
+        /** The delay is far below the highest of late. */
+        DIP,
         LEVEL
     }
 
@@ -36,12 +38,19 @@ final class DelayTrend {
         if (addToSteps(delayNs, flight.sentNs() + delayNs)) {
             return Finding.RISING;
         }
-        return isLevel ? Finding.LEVEL : Finding.NOTHING;
+        if (isLevel) {
+            return Finding.LEVEL;
+        }
+        return isHigh(delayNs) ? Finding.NOTHING : Finding.DIP;
+    }
+
+    private boolean isHigh(final long delayNs) {
+        return delayNs >= stepDelayNs - stepDelayNs / 3;
     }
 
     /** It follows the slowest answers, since a busy node serves its connections in turn, and so some requests at once. */
     private boolean addToSteps(final long delayNs, final long nowNs) {
-        final boolean isHigh = delayNs >= stepDelayNs - stepDelayNs / 3;
+        final boolean isHigh = isHigh(delayNs);
         if (!isHigh && nowNs - highNs > 2 * stepDelayNs) {
             stepDelayNs = delayNs;
             steps = 0;

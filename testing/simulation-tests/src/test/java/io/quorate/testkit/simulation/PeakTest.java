@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +69,16 @@ final class PeakTest {
             final Peak.Figures figures = new Peak(8, 1.5, Job.BATCH, Values.LARGE, twist).run(seed);
             assertTrue(figures.hold(), twist + " with seed " + seed + ": " + figures);
         }
+    }
+
+    /** With eight clients, a queue stays once the first have yielded. With one, its accepts queue behind each other. */
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({"8, NONE, 15", "8, RETRIES, 15", "8, NONE, 4", "1, NONE, 8", "1, DEAD_REPLICA, 6"})
+    void shouldLeaveFewUpdatesInDoubtWhenTheOverloadIsMild(final int clients, final Twist twist, final long seed) {
+        final Peak.Figures figures = new Peak(clients, 1.5, Job.UPDATE, Values.LARGE, twist).run(seed);
+
+        assertTrue(figures.hold(), "seed " + seed + ": " + figures);
     }
 
     @Test
