@@ -89,6 +89,11 @@ final class AtomicPurge implements Stage {
     }
 
     @Override
+    public boolean isShared() {
+        return true;
+    }
+
+    @Override
     public boolean isDue() {
         return store.ballots().horizonMs() != NodeConfig.KEEP_TOMBSTONES && cursor.hasDue(horizonAtMs());
     }

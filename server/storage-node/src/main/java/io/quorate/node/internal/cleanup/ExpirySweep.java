@@ -52,6 +52,11 @@ final class ExpirySweep implements Stage {
     }
 
     @Override
+    public boolean isShared() {
+        return false;
+    }
+
+    @Override
     public boolean isDue() {
         return cursor.hasDue(store.wallMs());
     }

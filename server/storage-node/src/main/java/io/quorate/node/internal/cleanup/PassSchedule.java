@@ -5,6 +5,7 @@ import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.store.LocalStore;
+import io.quorate.ring.RingSnapshot;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -34,6 +35,7 @@ final class PassSchedule {
     private boolean isRunning;
 
     private long lastPassNs;
+    private long lastTurn;
     private long nextReportNs;
 
     PassSchedule(
@@ -90,7 +92,10 @@ final class PassSchedule {
     }
 
     private void check() {
-        if ((peers.nowNs() - lastPassNs >= intervalNs() || store.isNearlyFull()) && stage.isDue()) {
+        final long turn = stage.isShared() ? turn() : 0;
+        final boolean isTime = turn != lastTurn || peers.nowNs() - lastPassNs >= intervalNs();
+        lastTurn = turn;
+        if ((isTime || store.isNearlyFull()) && stage.isDue()) {
             lastPassNs = peers.nowNs();
             Members.ask(
                     peers,
@@ -101,6 +106,17 @@ final class PassSchedule {
         } else {
             checkLater();
         }
+    }
+
+    /**
+     * Rises once per interval, and for each member at another moment. Members that pass together would do the same work. It only brings a
+     * pass forward, so a wrong clock delays none.
+     */
+    private long turn() {
+        final RingSnapshot members = ring.snapshot();
+        final long everyMs = intervalMs.getAsLong();
+        final long offsetMs = everyMs * members.indexOf(store.config().selfName()) / members.nodeCount();
+        return (store.wallMs() - offsetMs) / everyMs;
     }
 
     private void continuePass(final Members members, final boolean mayGoOn) {

@@ -11,6 +11,9 @@ interface Stage {
     /** Whether it is worth asking the members, by this node's clock. */
     boolean isDue();
 
+    /** Whether one member's pass does the work of others too. */
+    boolean isShared();
+
     /** Begins a pass of the cursor, or returns false. */
     boolean beginPass(Members members);
 
