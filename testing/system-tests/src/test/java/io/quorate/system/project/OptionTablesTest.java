@@ -80,7 +80,7 @@ class OptionTablesTest {
     }
 
     private static List<String> firstCells(final String heading) throws IOException {
-        return Files.readAllLines(Project.file("docs/client.md")).stream()
+        return Files.readAllLines(Project.file("docs/client-reference.md")).stream()
                 .dropWhile(line -> !line.equals(heading))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
