@@ -267,8 +267,10 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     private void shedWritesDueBefore(final long endNs) {
         for (final Proposal proposal : machine.waiting()) {
             final AtomicCall call = (AtomicCall) proposal;
-            final boolean isNewWrite = call.kind != OperationKind.ATOMIC_GET && call.attempts().isEmpty();
-            if (isNewWrite && !call.handler.isUrgent() && call.deadlineNs() - endNs < 0) {
+            final boolean isNewWrite =
+                    call.kind != OperationKind.ATOMIC_GET && call.attempts().isEmpty();
+            final boolean isExempt = call.handler.isUrgent() || call.handler.lease() != null;
+            if (isNewWrite && !isExempt && call.deadlineNs() - endNs < 0) {
                 machine.drop(call);
                 drivers.window.limit.shedding().onFailure(call.timeoutNs(), nowNs());
                 drivers.answers.failUnsent(call);

@@ -75,6 +75,7 @@ public final class AdaptiveLimit {
 
     private @Nullable DelayControl control;
     private long risenNs;
+    private long dipNs;
     private long endedNs;
     private long answeredNs;
     private volatile long lateAnswerNs;
@@ -96,6 +97,7 @@ public final class AdaptiveLimit {
         this.nextCheckNs = nowNs;
         this.lateAnswerNs = nowNs - SILENT_TIMEOUTS * settings.timeoutNs();
         this.risenNs = nowNs - settings.timeoutNs();
+        this.dipNs = risenNs;
         this.bound = new Bound(promptNs, nowNs);
         this.answeredNs = nowNs;
         this.promptAnswerNs = nowNs;
@@ -152,15 +154,15 @@ public final class AdaptiveLimit {
     }
 
     /**
-     * The time that the phase after this one needs; 0 unless the limit is controlled. A lone operation takes its chance, or its client
+     * The time that the phase after this one needs; 0 unless the limit is controlled. A lone operation needs less, or its client
      * would lose its share.
      */
     public long nextPhaseNs(final Flight flight, final long nowNs) {
-        if (!isControlled() || load.underWay() <= 1) {
+        if (!isControlled() || usual.isPrompt(flight.delayNs(nowNs))) {
             return 0;
         }
         final long delayNs = Math.max(flight.delayNs(nowNs), answerDelayNs);
-        return delayNs + delayNs / 2;
+        return load.underWay() > 1 ? delayNs + delayNs / 2 : delayNs - delayNs / 4;
     }
 
     public Shedding shedding() {
@@ -267,9 +269,10 @@ public final class AdaptiveLimit {
         // The queue of a burst rises too, but nothing adds to it.
         final boolean keepsSending = bound.ageNs(flight) > promptNs || isPressing();
         final boolean areAllSlow = delayNs > horizonNs / (1 + phases) && nowNs - promptAnswerNs > 2 * promptNs;
-        // Once some clients have yielded, the queue of the others stops growing, but stays.
-        final boolean isStanding = phases > 1 && finding == DelayTrend.Finding.DIP && nowNs - promptAnswerNs > settings.timeoutNs();
-        risenNs = (finding == DelayTrend.Finding.RISING || isStanding) && keepsSending ? nowNs : risenNs;
+        dipNs = finding == DelayTrend.Finding.DIP ? nowNs : dipNs;
+        risenNs = (finding == DelayTrend.Finding.RISING || hasStandingQueue(flight, nowNs)) && keepsSending
+                ? nowNs
+                : risenNs;
         // Not only at a step, or the clients that act first would leave the nodes to the others.
         if (areAllSlow && nowNs - risenNs < settings.timeoutNs() / 2) {
             beginControl(delayNs, nowNs);
@@ -282,6 +285,17 @@ public final class AdaptiveLimit {
             final double proven = (double) flight.underWay() * horizonNs / delayNs / phases;
             limit = bound.approach(proven, flight.weight());
         }
+    }
+
+    /**
+     * Rounds with large values queue in waves, so some clients see no steps. Once the others have yielded, the queue stops growing, but
+     * stays. With small values, such delays rather come from uneven routes or disks.
+     */
+    private boolean hasStandingQueue(final Flight flight, final long nowNs) {
+        return phases > 1
+                && flight.transferNs() > promptNs / CHECKS_PER_PROMPT
+                && nowNs - promptAnswerNs > settings.timeoutNs()
+                && nowNs - dipNs < settings.timeoutNs() / 2;
     }
 
     private void beginControl(final long delayNs, final long nowNs) {

@@ -40,7 +40,12 @@ public final class Flight {
 
     /** Its delay without what the transfer of its values may have taken. */
     long distanceNs(final long nowNs) {
-        return Math.max(0, delayNs(nowNs) - bytes * SLOW_LINK_NS_PER_BYTE);
+        return Math.max(0, delayNs(nowNs) - transferNs());
+    }
+
+    /** What its values take on a slow link. */
+    long transferNs() {
+        return bytes * SLOW_LINK_NS_PER_BYTE;
     }
 
     /** Some keys of a chunk report their own ends. */

@@ -617,6 +617,8 @@ public final class Proposer implements KeyMachine {
         // An attempt is of use as long as one of its operations waits.
         open.removeIf(attempt -> !isAwaited(attempt));
         if (isIdle()) {
+            // A later accept on an unused prepare could end in doubt, if another client sets the key meanwhile.
+            base = base != null && base.step().equals(policy.ballot()) ? null : base;
             endRound();
         }
     }

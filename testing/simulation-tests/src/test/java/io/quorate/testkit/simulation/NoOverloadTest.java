@@ -93,6 +93,15 @@ final class NoOverloadTest {
     }
 
     @Test
+    void shouldKeepItsRateWhenRoundTripsAreLongAndUneven() {
+        assertNoWorse(5, 1, load -> {
+            load.offer(Job.UPDATE, 100, SECOND);
+            load.cluster.network().routes().forEach(route -> route.setDistance((route.node() < 2 ? 600 : 250) * MS));
+            load.offer(Job.UPDATE, 100, 10 * SECOND);
+        });
+    }
+
+    @Test
     void shouldServeABurstWhenAQuietClientMeetsAPause() {
         assertNoWorse(3, 1, load -> {
             load.setDistance(300 * MS);
