@@ -136,6 +136,8 @@ final class PurgeScriptsTest {
     @Test
     void shouldBringNoTombstoneBackWhenTwoMembersPurgeAtOnce() {
         start(3);
+        // These clocks make the members' turns coincide.
+        IntStream.range(0, 3).forEach(i -> node(i).clock.jump(i * TimeUnit.SECONDS.toNanos(10) / 3));
         final List<PurgeStep> ofSecond = new ArrayList<>();
         nodes.forEach(node -> node.delayNs = (call, other) ->
                 TimeUnit.MILLISECONDS.toNanos(call.purgeStep() == PurgeStep.DROP && other == node(1) ? 300 : 1));
@@ -144,11 +146,31 @@ final class PurgeScriptsTest {
             return TimeUnit.MILLISECONDS.toNanos(call.purgeStep() == PurgeStep.CONFIRM ? 100 : 1);
         };
 
+        // At each second of the interval, since a first pass waits for no turn.
+        for (int second = 0; second < 10; second++) {
+            letDie(0, 1, 2);
+            awaitPurge();
+            runSeconds(1);
+        }
+
+        assertAllEmpty();
+        assertTrue(ofSecond.contains(PurgeStep.CONFIRM) && !ofSecond.contains(PurgeStep.STORE), ofSecond::toString);
+    }
+
+    @Test
+    void shouldLetOneMemberAskWhenAKeyIsDueOnAll() {
+        start(3);
+        final List<PurgeStep> steps = new ArrayList<>();
+        nodes.forEach(node -> node.delayNs = (call, other) -> {
+            steps.add(call.purgeStep());
+            return TimeUnit.MILLISECONDS.toNanos(100);
+        });
+
         letDie(0, 1, 2);
         awaitPurge();
 
         assertAllEmpty();
-        assertTrue(ofSecond.contains(PurgeStep.CONFIRM) && !ofSecond.contains(PurgeStep.STORE), ofSecond::toString);
+        assertEquals(2, steps.stream().filter(step -> step == PurgeStep.CONFIRM).count());
     }
 
     @Test

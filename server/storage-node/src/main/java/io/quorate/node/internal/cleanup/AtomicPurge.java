@@ -80,7 +80,7 @@ final class AtomicPurge implements Stage {
         this.peers = peers;
         this.intervalMs = intervalMs;
         this.steps = new PurgeSteps(store);
-        this.cursor = new DueCursor(store, store.due().tombstones(), false);
+        this.cursor = new DueCursor(store, store.due().tombstones(), false, this::isCandidate);
     }
 
     @Override
@@ -112,8 +112,13 @@ final class AtomicPurge implements Stage {
         final long floorMs = HybridLogicalClock.wallMsOf(floor);
         // The floor of an idle cluster stands still, but postponed promises must become due.
         dueMs = floorMs > store.due().newestTombstoneMs() ? Math.max(floorMs, horizonAtMs()) : floorMs;
-        cursor.beginPass(dueMs);
+        // The index counts seconds, and the one that begins at the floor is not due.
+        cursor.beginPass(dueMs - 1);
         return true;
+    }
+
+    private boolean isCandidate(final PeerEntry record) {
+        return PurgeSteps.mayPurge(record, floor);
     }
 
     private boolean hasNoStrays(final String member) {
@@ -129,7 +134,7 @@ final class AtomicPurge implements Stage {
     public void clean(final List<PeerEntry> batch, final Members members, final Consumer<Boolean> then) {
         final List<PeerEntry> candidates = new ArrayList<>();
         for (final PeerEntry record : batch) {
-            if (PurgeSteps.mayPurge(record, floor)) {
+            if (isCandidate(record)) {
                 candidates.add(record);
             } else if (record.tombstone()) {
                 store.due().note(record);

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Reads the records that a {@link DueIndex} points to, a batch at a time. A pass begins where the last one has stopped,
@@ -26,8 +27,8 @@ final class DueCursor {
     /** More than a record's version and lengths take in a message. */
     private static final int RECORD_BYTES = 36;
 
-    /** Bounds the reads of a batch. Most ranges are empty, since another replica was first, and each batch costs calls to all members. */
-    private static final int EMPTY_RANGE_BYTES = 16;
+    /** For an empty range or an unwanted record. It bounds the reads of a batch, but is low, since each batch costs calls to all members. */
+    private static final int MISS_BYTES = 4;
 
     private static final int PAGE_KEYS = 1_000;
 
@@ -44,6 +45,7 @@ final class DueCursor {
     private final StorageEngine engine;
     private final PageReader pages;
     private final boolean wantValues;
+    private final Predicate<PeerEntry> isWanted;
     private final long batchBytes;
 
     /** Odd, so that it reaches every shard. It differs by member, or two replicas could work on the same keys all the time. */
@@ -55,7 +57,12 @@ final class DueCursor {
     private int shardsLeft;
     private long dueMs;
 
-    DueCursor(final LocalStore store, final DueIndex index, final boolean wantValues) {
+    DueCursor(
+            final LocalStore store,
+            final DueIndex index,
+            final boolean wantValues,
+            final Predicate<PeerEntry> isWanted) {
+        this.isWanted = isWanted;
         this.index = index;
         this.engine = store.engine();
         this.pages = new PageReader(store);
@@ -97,9 +104,9 @@ final class DueCursor {
         long bytes = 0;
         while (hasNext() && bytes < batchBytes) {
             if (!records.isEmpty()) {
-                bytes += RECORD_BYTES
-                        + records.element().key().length
-                        + records.element().value().length;
+                final PeerEntry record = records.element();
+                bytes += record.value().length
+                        + (isWanted.test(record) ? RECORD_BYTES + record.key().length : MISS_BYTES);
                 if (bytes <= batchBytes || batch.isEmpty()) {
                     batch.add(records.remove());
                 }
@@ -108,7 +115,7 @@ final class DueCursor {
                     break;
                 }
                 readPage();
-                bytes += records.isEmpty() ? EMPTY_RANGE_BYTES : 0;
+                bytes += records.isEmpty() ? MISS_BYTES : 0;
             } else {
                 shardsLeft--;
                 shard = (shard + stride) & (DueIndex.SHARDS - 1);

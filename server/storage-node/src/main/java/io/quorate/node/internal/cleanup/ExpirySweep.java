@@ -43,7 +43,7 @@ final class ExpirySweep implements Stage {
 
     ExpirySweep(final LocalStore store) {
         this.store = store;
-        this.cursor = new DueCursor(store, store.due().expiries(), true);
+        this.cursor = new DueCursor(store, store.due().expiries(), true, record -> true);
     }
 
     @Override
