@@ -35,6 +35,11 @@ public interface OperationCheck {
      */
     long begin(PlannedOperation operation, long nowNs);
 
+    /** {@return whether a put that has begun may be sent} It must not wait. If not, the put ends as unsent. */
+    default boolean admitsPut(final PlannedOperation operation) {
+        return true;
+    }
+
     /**
      * A get has found a value.
      *

@@ -140,7 +140,9 @@ final class OperationSlot implements Target.Completion {
     }
 
     private void put() {
-        if (plan.ttlMs() == 0 || !hasTtls) {
+        if (!pool.check().admitsPut(plan)) {
+            onDone(Outcome.UNSENT, "a server has no room for it");
+        } else if (plan.ttlMs() == 0 || !hasTtls) {
             call.put(plan.key(), plan.value(), plan.valueLength());
         } else {
             call.putExpiring(plan.key(), plan.value(), plan.valueLength(), plan.ttlMs());

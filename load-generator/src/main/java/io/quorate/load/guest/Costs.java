@@ -22,6 +22,10 @@ final class Costs {
         return (long) (ROUNDING * (length + BYTES_PER_REQUEST));
     }
 
+    static long written(final double length) {
+        return buffered(length) + stored(length);
+    }
+
     /** What may be in flight. The other half of the room is for errors of these estimates, and for other users. */
     static long allowedIn(final long roomBytes) {
         return Math.max(FREE_BYTES, roomBytes / 2);

@@ -12,6 +12,7 @@ import io.quorate.target.ServerSpace;
 import io.quorate.target.ServerState;
 import io.quorate.target.Target;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -98,6 +99,7 @@ public final class ServerWatch implements AutoCloseable {
     private volatile long seenBytes;
     private volatile long bufferBytes;
     private volatile Room.@Nullable Reading firstToFill;
+    private volatile Room.@Nullable Reading fullestAtStart;
     private volatile boolean allowsLargeReads;
     private volatile @Nullable Remark problem;
     private volatile long roomBytes = Long.MAX_VALUE;
@@ -223,9 +225,8 @@ public final class ServerWatch implements AutoCloseable {
         final InFlightCap cap = InFlightCap.of(sizes, true, room.after(newBytes));
         bufferBytes = Math.min(
                 cap.roomBytes() / 2, (long) plan.maxInFlight() * sizes.keysAtOnce() * Costs.buffered(sizes.usual()));
-        admits(Math.max(
-                Costs.buffered(sizes.largestRead()),
-                Costs.buffered(sizes.largestWrite()) + Costs.stored(sizes.largestWrite())));
+        fullestAtStart = fullest();
+        admits(Math.max(Costs.buffered(sizes.largestRead()), Costs.written(sizes.largestWrite())));
         return cap;
     }
 
@@ -236,6 +237,7 @@ public final class ServerWatch implements AutoCloseable {
                 ServerState.spaceOf(atStart).stream().anyMatch(server -> server.keyCount() == ServerSpace.UNKNOWN_KEYS);
         final boolean mayGrow = keepsHistory
                 || !isPreloaded
+                || Costs.written(workload.valueSizes().max()) > roomBytes
                 || workload.replay() != null
                 || workload.mix().hasInserts();
         return isGuarding && mayGrow && workload.mix().writes()
@@ -252,7 +254,7 @@ public final class ServerWatch implements AutoCloseable {
         if (takesNewSpace) {
             final long needed = sentBytes.addAndGet(bytes) + bufferBytes;
             final Room.Reading fullest = firstToFill;
-            // This write cannot be held back, so the next one must fit too.
+            // This write is not held back, so the next one must fit too.
             if (fullest != null && needed + bytes > fullest.fullAtBytes()) {
                 stopForSpace(fullest, ", which the latest requests may need");
             }
@@ -295,14 +297,28 @@ public final class ServerWatch implements AutoCloseable {
         }
         synchronized (this) {
             look();
-            final Optional<Room.Reading> tooFull = room.latest().stream()
-                    .filter(reading ->
-                            bytes > reading.space().freeBytes() / traffic.generators() && !isFullCache(reading.space()))
-                    .findFirst();
-            tooFull.ifPresent(reading -> stopForSpace(
-                    reading, String.format(Locale.ROOT, ", and one operation may need %,.1f MB", bytes / MEGABYTE)));
-            return tooFull.isEmpty();
+            return fitsOrStops(bytes, fullest());
         }
+    }
+
+    /** The same for a measured write, without a look. Readings amid the load would count its buffers. */
+    boolean admitsAtOnce(final long bytes) {
+        return bytes <= Costs.FREE_BYTES || fitsOrStops(bytes, fullestAtStart);
+    }
+
+    private Room.@Nullable Reading fullest() {
+        return room.latest().stream()
+                .filter(reading -> !isFullCache(reading.space()))
+                .min(Comparator.comparingLong(reading -> reading.space().freeBytes()))
+                .orElse(null);
+    }
+
+    private boolean fitsOrStops(final long bytes, final Room.@Nullable Reading server) {
+        if (server == null || bytes <= server.space().freeBytes() / traffic.generators()) {
+            return true;
+        }
+        stopForSpace(server, String.format(Locale.ROOT, ", and one operation may need %,.1f MB", bytes / MEGABYTE));
+        return false;
     }
 
     /** The servers have turned out to hold only the load's own keys. */

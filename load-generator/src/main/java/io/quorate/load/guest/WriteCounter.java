@@ -31,6 +31,11 @@ record WriteCounter(ServerWatch watch, int firstNewKey, OperationCheck check) im
     }
 
     @Override
+    public boolean admitsPut(final PlannedOperation operation) {
+        return watch.admitsAtOnce(Costs.written(operation.key().length + operation.valueLength()));
+    }
+
+    @Override
     public void onEnd(final PlannedOperation operation, final long token, final Outcome outcome, final long nowNs) {
         if (writes(operation) && operation.keyIndex() >= firstNewKey) {
             watch.onAdded(bytesOf(operation), outcome.isSuccess());

@@ -57,6 +57,18 @@ class LoadGuardIT {
         }
     }
 
+    @Test
+    @Tag("full")
+    void shouldStopBeforeItsWriteWhenALateValueDoesNotFit() {
+        try (TestRedis redis = cacheWith(2_000_000)) {
+            load(
+                            "run --keys=20 --value-size=lognormal:1000,35000 --mix=put=100 --closed=8 --warmup=0s --ops=2000k --seed=1",
+                            "redis://" + redis.address())
+                    .expect(1, "one operation may need");
+            assertEquals("0", info(redis, "evicted_keys"));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"--seed=3 --ops=200, 0, 200 of 200", "--seed=2 --ops=100k, 2, one operation may need"})
     @Tag("full")
