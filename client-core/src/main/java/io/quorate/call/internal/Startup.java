@@ -11,6 +11,8 @@ import io.quorate.error.QuorateException;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.Transport;
+import io.quorate.transport.internal.TransportTime;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -40,11 +42,16 @@ public final class Startup<C> {
     public Startup(final ClientConfig config, final Function<Calls, C> newClient) {
         final Env given = config.env();
         this.config = config;
-        this.env = given == null ? new SystemEnv("quorate-timer") : given;
+        this.env = given == null ? defaultEnv(config.transport()) : given;
         final Transport transport =
                 config.closeTransport() ? config.transport() : new KeptTransport(config.transport());
         this.engine = new QuorumEngine(config.engine(), env, transport, config.listener());
         this.newClient = newClient;
+    }
+
+    private static Env defaultEnv(final Transport transport) {
+        final TransportTime time = Objects.requireNonNullElse(transport.unwrap(TransportTime.class), SystemEnv::new);
+        return time.newEnv("quorate-timer");
     }
 
     /**

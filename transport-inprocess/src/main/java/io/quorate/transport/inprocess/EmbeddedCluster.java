@@ -10,6 +10,7 @@ import io.quorate.ring.RingState;
 import io.quorate.time.Env;
 import io.quorate.url.internal.Scheme;
 import io.quorate.validation.KeyValuePolicy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +41,10 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     private final EmbeddedClusterConfig config;
     private final Env env;
+
+    /** Null if the user has given the environment. */
+    private final @Nullable ClusterTime time;
+
     private final Scheduler scheduler;
     private final InProcessSweep sweep = new InProcessSweep();
 
@@ -64,9 +69,15 @@ public final class EmbeddedCluster implements AutoCloseable {
     /** No keys move when members change, so after a change a key may lie on any node. */
     private boolean mayHaveMisplacedKeys;
 
-    EmbeddedCluster(final EmbeddedClusterConfig config, final Env env) {
+    EmbeddedCluster(final EmbeddedClusterConfig config, final @Nullable Env given) {
         this.config = config;
-        this.env = env;
+        if (given == null) {
+            this.time = new ClusterTime();
+            this.env = time.newEnv("quorate-embedded");
+        } else {
+            this.time = null;
+            this.env = given;
+        }
         this.scheduler = new Scheduler(env);
         this.members = config.members();
         this.epoch = new AtomicLong(config.epoch());
@@ -137,7 +148,7 @@ public final class EmbeddedCluster implements AutoCloseable {
      * @throws IllegalStateException if the cluster is closed
      */
     public InProcessTransport transport() {
-        final InProcessTransport transport = new InProcessTransport(this, scheduler);
+        final InProcessTransport transport = new InProcessTransport(this, scheduler, time);
         synchronized (transports) {
             checkOpen();
             transports.add(transport);
@@ -212,6 +223,21 @@ public final class EmbeddedCluster implements AutoCloseable {
             }
             changeMembers(changed);
         }
+    }
+
+    /**
+     * Moves the clocks of the nodes and their clients forward, so that a test need not sleep until a TTL ends. The effect is that of a
+     * pause of the whole JVM: calls under way may time out, and leases are not renewed meanwhile. A client with an {@link Env} of its own
+     * keeps its time.
+     *
+     * @param distance how far, in whole milliseconds; not negative, and at most 10,000 days in all
+     * @throws IllegalStateException if the cluster has an {@link Env} of its own
+     */
+    public void advanceTime(final Duration distance) {
+        if (time == null) {
+            throw new IllegalStateException("this cluster takes its time from env(): advance that, or leave it out");
+        }
+        time.advance(distance);
     }
 
     /** Closes all transports, stops all nodes and the cluster's thread. Idempotent. */

@@ -7,7 +7,6 @@ import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;
-import io.quorate.time.SystemEnv;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -223,7 +222,7 @@ public final class EmbeddedClusterBuilder {
                 maxInFlight,
                 dialTimeout.toNanos(),
                 seed);
-        return new EmbeddedCluster(config, env == null ? new SystemEnv("quorate-embedded") : env).startAll();
+        return new EmbeddedCluster(config, env).startAll();
     }
 
     private static List<NodeDescriptor> named(final int count) {

@@ -6,10 +6,12 @@ import io.quorate.transport.DialTimeout;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
+import io.quorate.transport.internal.TransportTime;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,13 +34,15 @@ public final class InProcessTransport implements Transport {
 
     private final EmbeddedCluster cluster;
     private final Scheduler scheduler;
+    private final @Nullable TransportTime time;
     private final CallbackGuard guard = new CallbackGuard();
     private final PerThread<CallStack> stacks = new PerThread<>(CallStack::new);
     private final Set<InProcessConnection> connections = new LinkedHashSet<>();
 
     private final DialTimeout dialTimeout;
 
-    InProcessTransport(final EmbeddedCluster cluster, final Scheduler scheduler) {
+    InProcessTransport(final EmbeddedCluster cluster, final Scheduler scheduler, final @Nullable TransportTime time) {
+        this.time = time;
         this.dialTimeout =
                 new DialTimeout(cluster.dialTimeoutNs(), EmbeddedClusterBuilder.DEFAULT_DIAL_TIMEOUT.toNanos());
         this.cluster = cluster;
@@ -61,6 +65,11 @@ public final class InProcessTransport implements Transport {
             connections.add(connection);
         }
         return connection;
+    }
+
+    @Override
+    public <T> @Nullable T unwrap(final Class<T> type) {
+        return type == TransportTime.class ? type.cast(time) : null;
     }
 
     /** {@return the cluster's members} */
