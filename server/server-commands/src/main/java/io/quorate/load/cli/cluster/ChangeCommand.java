@@ -68,6 +68,26 @@ abstract class ChangeCommand implements Callable<Integer> {
         return dryRun;
     }
 
+    /** What a command does with the members that a waiting change asks for. */
+    interface WaitingAction {
+        void run(List<NodeDescriptor> members) throws IOException, InterruptedException;
+    }
+
+    /** For a ring without an open change. If the ring changes meanwhile, the command starts over. */
+    final void ifWaiting(final RingState ring, final ChangeDriver driver, final WaitingAction action)
+            throws IOException, InterruptedException {
+        final List<NodeDescriptor> members = driver.findWaiting(ring);
+        // A command that publishes its change also deletes the record.
+        final RingState latest = driver.read();
+        if (!latest.equals(ring)) {
+            run(latest, driver);
+        } else if (members == null) {
+            say("no change is under way: " + ClusterText.of(ring));
+        } else {
+            action.run(members);
+        }
+    }
+
     /** Warns of what a change gives up, and of an option that it does not use. */
     final void review(final RingState ring, final List<NodeDescriptor> before, final List<NodeDescriptor> after) {
         PlacementWarnings.ofChange(spec, ring, before, after);

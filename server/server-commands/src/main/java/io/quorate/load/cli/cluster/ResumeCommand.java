@@ -30,7 +30,7 @@ public final class ResumeCommand extends ChangeCommand {
     @Override
     void run(final RingState ring, final ChangeDriver driver) throws IOException, InterruptedException {
         if (ring.former().isEmpty()) {
-            runOnWaiting(ring, driver);
+            ifWaiting(ring, driver, members -> runOnWaiting(ring, members, driver));
             return;
         }
         review(ring, ring.former(), ring.nodes());
@@ -41,16 +41,9 @@ public final class ResumeCommand extends ChangeCommand {
         }
     }
 
-    private void runOnWaiting(final RingState ring, final ChangeDriver driver)
+    private void runOnWaiting(final RingState ring, final List<NodeDescriptor> members, final ChangeDriver driver)
             throws IOException, InterruptedException {
-        final List<NodeDescriptor> members = driver.findWaiting(ring);
-        // A command that publishes its change also deletes the record.
-        final RingState latest = driver.read();
-        if (!latest.equals(ring)) {
-            run(latest, driver);
-        } else if (members == null) {
-            say("no change is under way: " + ClusterText.of(ring));
-        } else if (isDryRun()) {
+        if (isDryRun()) {
             say(MemberChange.describe(ring.nodes(), members));
             showCheck(ring, members, driver);
         } else {
