@@ -75,6 +75,10 @@
           </from>
           <to>
             <image>${image.name}</image>
+            <!-- The manifests name this tag, and must also find the image of a build without -Drevision. -->
+            <tags>
+              <tag>0.8.0</tag>
+            </tags>
           </to>
           <outputPaths>
             <tar>${project.build.directory}/quorate-image.tar</tar>

@@ -12,7 +12,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
-    <quorate.version>0.1.0-SNAPSHOT</quorate.version>
+    <quorate.version>0.8.0</quorate.version>
     <!-- Nodes, host:port,host:port,... -->
     <servers/>
   </properties>
@@ -81,4 +81,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- Lets the sample build after a plain "mvn install" of Quorate. Leave it out of your own project. -->
+  <profiles>
+    <profile>
+      <id>plain-install</id>
+      <activation>
+        <file>
+          <missing>${user.home}/.m2/repository/io/quorate/quorate-client-core/0.8.0/quorate-client-core-0.8.0.jar</missing>
+        </file>
+      </activation>
+      <properties>
+        <quorate.version>0.1.0-SNAPSHOT</quorate.version>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -21,7 +21,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: init
-          image: quorate:0.1.0-SNAPSHOT
+          image: quorate:0.8.0
           args:
             - cluster
             - init

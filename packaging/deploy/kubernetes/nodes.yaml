@@ -60,7 +60,7 @@ spec:
                 matchLabels: {app: quorate}
       containers:
         - name: node
-          image: quorate:0.1.0-SNAPSHOT
+          image: quorate:0.8.0
           env:
             - name: POD
               valueFrom:

@@ -1,6 +1,6 @@
 package io.quorate.internal.files;
 
-/** The numbers by which the manual names releases. All releases have the same Maven version. */
+/** The numbers by which nodes and commands report releases. From 6 on, release N is the version 0.N.0. */
 public final class ReleaseNumber {
 
     /** Of this code: one more than the last release in {@code config/releases}. */

@@ -46,4 +46,16 @@ class ReleaseNumberTest {
             }
         }
     }
+
+    @Test
+    void shouldNameThisVersionWhenAFileTellsWhatToInstall() throws IOException {
+        final String version = "0." + ReleaseNumber.CURRENT + ".0";
+        assertTrue(Files.readString(Project.file("README.md")).contains("-Drevision=" + version));
+        assertTrue(Files.readString(Project.file("packaging/image/pom.xml")).contains("<tag>" + version));
+        for (final String sample : List.of("load-target", "modules", "quickstart", "spring-boot")) {
+            final String pom = Files.readString(Project.file("samples/" + sample + "/pom.xml"));
+            assertTrue(pom.contains("<quorate.version>" + version), sample);
+            assertTrue(pom.contains(version + "/quorate-client-core-" + version), sample);
+        }
+    }
 }
