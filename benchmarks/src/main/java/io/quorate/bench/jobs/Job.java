@@ -13,7 +13,7 @@ public enum Job {
     /** Saves a token: on Quorate by {@code AtomicKeys.set}. */
     PUT_WITH_TTL("set with a TTL"),
     /** Counts a call in a window that expires. */
-    RATE_LIMIT("rate limit"),
+    RATE_LIMIT("counter with a TTL"),
     /** Takes a free lock, and releases it. */
     LOCK("lock and unlock"),
     /** The only one that does not block. */

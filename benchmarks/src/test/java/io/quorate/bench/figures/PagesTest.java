@@ -121,7 +121,7 @@ class PagesTest {
                                 row("quorate-redis", true, 0, 100, 4_000, 31_234),
                                 row("lettuce-fan-out", true, 0, peerRates)))
                 .write(Part.REDIS.file(folder));
-        final String page = Pages.generate(ROOT, folder).get("docs/performance.md");
+        final String page = Pages.generate(ROOT, folder).get("benchmarks/studies.md");
         assertTrue(page.contains(text), page);
     }
 
