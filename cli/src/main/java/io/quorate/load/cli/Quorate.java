@@ -80,7 +80,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                     + " condition failed; run: an objective was missed or, without objectives, an operation did not succeed; compare: a"
                     + " regression",
             "2:invalid usage: a bad option, key or value, an unusable folder, or changed files in a run folder;"
-                    + " node: the --data folder belongs to another node, is in use or is damaged",
+                    + " node: the --data directory belongs to another node, is in use or is damaged",
             "3:cannot connect: no answer, mismatched ring settings, port in use; load and run: keys not written",
             "4:a read returned a wrong value, loaded values are missing or changed, simulate found a bug, or"
                     + " node check found damage",

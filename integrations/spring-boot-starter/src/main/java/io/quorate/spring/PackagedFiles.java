@@ -94,7 +94,7 @@ final class PackagedFiles implements ConfigurationPropertiesBindHandlerAdvisor, 
         } catch (final IOException e) {
             throw new UncheckedIOException(
                     name + " is the " + resource + ", which cannot be copied to " + System.getProperty("java.io.tmpdir")
-                            + ": make that folder writable, or name a file outside the jar",
+                            + ": make that directory writable, or name a file outside the jar",
                     e);
         }
     }

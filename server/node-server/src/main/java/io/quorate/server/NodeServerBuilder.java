@@ -346,8 +346,9 @@ public final class NodeServerBuilder {
      */
     public NodeServer start() throws NodeStartException, InterruptedException {
         if (data != null && listen == null && advertise == null) {
-            throw new IllegalArgumentException("data() needs listen() with a port, or advertise(): the folder records"
-                    + " the node's name, and a free port would give it another name at each start");
+            throw new IllegalArgumentException(
+                    "data() needs listen() with a port, or advertise(): the directory records"
+                            + " the node's name, and a free port would give it another name at each start");
         }
         final NodeSettings settings = new NodeSettings(
                 listen == null ? "127.0.0.1:0" : listen,

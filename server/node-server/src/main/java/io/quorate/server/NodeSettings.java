@@ -73,7 +73,8 @@ record NodeSettings(
                     "warmup(" + warmup.toSeconds() + "s) must be 0s, for none, to " + LONGEST_WARMUP.toSeconds() + "s");
         }
         if (data == null && !sync.equals(SyncMode.ALWAYS)) {
-            throw new IllegalArgumentException("sync() is only for nodes with data(): name a folder, or leave it out");
+            throw new IllegalArgumentException(
+                    "sync() is only for nodes with data(): name a directory, or leave it out");
         }
         if (dataMemoryBytes < DiskOptions.LEAST_MEMORY_BYTES) {
             throw new IllegalArgumentException("dataMemoryBytes(" + dataMemoryBytes + ") must be "

@@ -148,7 +148,7 @@ public final class FileRingSource implements RingSource {
 
     private <T> T locked(final Change<T> change) throws IOException {
         if (!Files.isDirectory(folder())) {
-            throw new IOException("there is no folder " + folder() + ": create it first");
+            throw new IOException("there is no directory " + folder() + ": create it first");
         }
         try (FileChannel lockFile =
                         FileChannel.open(beside(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -200,7 +200,7 @@ public final class FileRingSource implements RingSource {
         try (FileChannel folder = FileChannel.open(folder(), StandardOpenOption.READ)) {
             folder.force(true);
         } catch (final IOException e) {
-            LOG.debug("the folder of {} cannot be synced", file, e);
+            LOG.debug("the directory of {} cannot be synced", file, e);
         }
     }
 

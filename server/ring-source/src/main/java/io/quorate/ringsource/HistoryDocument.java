@@ -108,7 +108,7 @@ public final class HistoryDocument {
                 | UnsupportedOperationException e) {
             throw new IOException(
                     "the history cannot be read: " + e.getMessage()
-                            + "; delete it while the nodes run on their own data folders, and they write it again",
+                            + "; delete it while the nodes run on their own data directories, and they write it again",
                     e);
         }
     }

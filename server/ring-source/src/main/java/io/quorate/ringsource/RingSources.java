@@ -35,7 +35,7 @@ public final class RingSources {
         throw new IllegalArgumentException("no ring source is called \"" + shown + "\": the address must begin with "
                 + String.join(" or ", known)
                 + (scheme.equals("etcd")
-                        ? "; for etcd, add io.quorate:quorate-ring-etcd to the class path, or quorate-etcd.jar to the folder"
+                        ? "; for etcd, add io.quorate:quorate-ring-etcd to the class path, or quorate-etcd.jar to the directory"
                                 + " of quorate.jar"
                         : ""));
     }

@@ -83,7 +83,7 @@ class FileRingSourceTest extends RingSourceContract {
         try (FileRingSource source =
                 new FileRingSource(folder.resolve("missing").resolve("ring.json"))) {
             assertEquals(
-                    "there is no folder " + folder.resolve("missing") + ": create it first",
+                    "there is no directory " + folder.resolve("missing") + ": create it first",
                     assertThrows(
                                     IOException.class,
                                     () -> source.publish(ring(1, List.of(NodeDescriptor.of("a:1")), List.of())))

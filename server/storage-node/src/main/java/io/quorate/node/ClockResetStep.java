@@ -96,7 +96,7 @@ public record ClockResetStep(Kind kind, long number, long nowMs, List<PeerEntry>
             }
             return null;
         } catch (final UncheckedIOException e) {
-            return new RecordImport.Refusal("it cannot write to its folder: " + e.getMessage(), true);
+            return new RecordImport.Refusal("it cannot write to its directory: " + e.getMessage(), true);
         }
     }
 

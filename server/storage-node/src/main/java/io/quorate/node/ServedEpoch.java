@@ -36,7 +36,7 @@ public final class ServedEpoch {
         if (next.epoch() == epoch && !fingerprint.equals(next.fingerprintText())) {
             throw new IllegalArgumentException("epoch=" + epoch + " of this store was another ring, " + fingerprint
                     + ", not " + next.fingerprintText()
-                    + ": start the node with its cluster's --ring or --peers, and on its own folder. Raise the epoch"
+                    + ": start the node with its cluster's --ring or --peers, and on its own directory. Raise the epoch"
                     + " only if the members have changed on all nodes");
         }
     }

@@ -81,7 +81,7 @@ class OperatorSlipTest extends SyncedNodes {
         settle();
         assertEquals(Standing.ASKING, node(0).standing());
         assertEquals(stores, real[0].facts.recall("stores"));
-        assertAdvice("stop all nodes, and start all on their real folders");
+        assertAdvice("stop all nodes, and start all on their real directories");
 
         stop(0, 1, 2);
         putBackOneByOne(real);
@@ -127,7 +127,7 @@ class OperatorSlipTest extends SyncedNodes {
         settle();
         putBackOneByOne(real);
         assertNobodyVotes();
-        assertAdvice("delete the record, and start all nodes on their real folders");
+        assertAdvice("delete the record, and start all nodes on their real directories");
 
         source = new Source();
         putBackOneByOne(real);

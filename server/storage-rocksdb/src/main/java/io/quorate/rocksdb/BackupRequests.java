@@ -60,7 +60,7 @@ final class BackupRequests {
                 put(folder.resolve(name.substring(0, name.length() - REQUEST.length()) + DONE), problem);
             }
         } catch (final NoSuchFileException e) {
-            LOG.debug("the folder is gone, which stops the store", e);
+            LOG.debug("the directory is gone, which stops the store", e);
         } catch (final IOException e) {
             LOG.warn("requests for backups cannot be read", e);
         }
@@ -79,7 +79,7 @@ final class BackupRequests {
         if (e instanceof AccessDeniedException denied) {
             return "the running node makes the backup, and its account " + System.getProperty("user.name")
                     + " has no permission for " + denied.getFile()
-                    + ": put the backup in a folder that this account may write";
+                    + ": put the backup in a directory that this account may write";
         }
         return e instanceof StoreRefusedException ? String.valueOf(e.getMessage()) : "the backup failed: " + e;
     }

@@ -309,7 +309,7 @@ final class Committer implements Runnable {
         final String lost = watch.glance();
         if (lost != null) {
             stop(lost);
-            answerAll(batch, ReplicaListener.MAYBE_APPLIED, "the folder of the store is gone");
+            answerAll(batch, ReplicaListener.MAYBE_APPLIED, "the directory of the store is gone");
             return;
         }
         replies.begin();

@@ -19,9 +19,10 @@ final class DamageMark {
     static final String FILE = "damaged";
 
     /** How to get rid of the damage. */
-    static final String CURE = "start the node with an empty folder, and it gets its keys from the other replicas; if"
-            + " there are none, save what is left by 'quorate cluster restore --accept-loss' from this folder into a new"
-            + " cluster";
+    static final String CURE =
+            "start the node with an empty directory, and it gets its keys from the other replicas; if"
+                    + " there are none, save what is left by 'quorate cluster restore --accept-loss' from this directory into a new"
+                    + " cluster";
 
     private static final Logger LOG = LoggerFactory.getLogger(DamageMark.class);
 

@@ -92,7 +92,7 @@ final class FolderLock implements AutoCloseable {
                 }
                 if (isLast) {
                     throw new StoreRefusedException(
-                            folder + " is in use by process " + textOf(file) + ": stop it, or name another folder");
+                            folder + " is in use by process " + textOf(file) + ": stop it, or name another directory");
                 }
                 return null;
             }

@@ -59,7 +59,7 @@ final class FolderWatch {
             }
             if (!hasLog()) {
                 return "the *.log files in " + database + " were deleted, which held its latest writes: start the"
-                        + " node with an empty folder, and it gets its keys from the other replicas";
+                        + " node with an empty directory, and it gets its keys from the other replicas";
             }
         } catch (final NoSuchFileException e) {
             return lost(GONE);
@@ -82,8 +82,9 @@ final class FolderWatch {
     }
 
     private String lost(final String how) {
-        return "its folder " + folder + " " + how + ": put the folder back and start the node again; if it is gone"
-                + " for good, start the node with an empty folder, and it gets its keys from the other replicas";
+        return "its directory " + folder + " " + how
+                + ": put the directory back and start the node again; if it is gone"
+                + " for good, start the node with an empty directory, and it gets its keys from the other replicas";
     }
 
     private @Nullable Object numberOfWitness() throws IOException {

@@ -56,7 +56,7 @@ final class NativeLibrary {
     static void load(final List<String> places, final Loader loader) throws StoreRefusedException {
         final StoreRefusedException nowhere = new StoreRefusedException("RocksDB's native library can run from none of "
                 + String.join(", ", places) + ": set " + FOLDER_VARIABLE
-                + " to a folder that this user may write to, has 20 MB free, and is not mounted noexec");
+                + " to a directory that this user may write to, has 20 MB free, and is not mounted noexec");
         for (final String place : places) {
             try {
                 loadFrom(Path.of(place), loader);

@@ -72,7 +72,7 @@ final class ReservedKeys {
         final StoreOrigin origin = StoreOrigin.of(folder.identity());
         if (folder.identity().allowsAtomicRecords() || !origin.predatesAtomicKeys()) {
             // Only warn: the previous release could not find the key either, and a downgrade may no longer be possible.
-            LOG.warn("{}: only release 2 reads it, from a folder or backup of format 1", found);
+            LOG.warn("{}: only release 2 reads it, from a directory or backup of format 1", found);
             return;
         }
         throw new StoreRefusedException(found

@@ -397,7 +397,7 @@ final class RocksEngine implements StorageEngine {
                 }
             } catch (final Throwable e) {
                 // An uncaught exception would cancel this periodic task.
-                LOG.warn("the folder of the store cannot be looked at", e);
+                LOG.warn("the directory of the store cannot be looked at", e);
             } finally {
                 users.leave();
             }

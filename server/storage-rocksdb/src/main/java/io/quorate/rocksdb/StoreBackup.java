@@ -29,11 +29,11 @@ final class StoreBackup {
     /** Refuses a target that cannot be, and a store whose backup would pass for more than it is. */
     static void requirePossible(final Path folder, final StoreIdentity identity, final Path target) throws IOException {
         if (Files.exists(target)) {
-            throw new StoreRefusedException(target + " exists: name a new folder for the backup");
+            throw new StoreRefusedException(target + " exists: name a new directory for the backup");
         }
         if (existingPartOf(target).startsWith(folder.toRealPath())) {
             throw new StoreRefusedException(
-                    target + " is inside " + folder + ", and would be lost with it: name a folder outside");
+                    target + " is inside " + folder + ", and would be lost with it: name a directory outside");
         }
         if (StoreOrigin.of(identity).lacksData()) {
             throw noVote(folder);
@@ -60,7 +60,7 @@ final class StoreBackup {
             // Where such a path leads shows only after folders have been created.
             if (parent == null || part.endsWith("..") || part.endsWith(".")) {
                 throw new StoreRefusedException(
-                        target + " leads through a folder that does not exist: name it without '.' and '..'");
+                        target + " leads through a directory that does not exist: name it without '.' and '..'");
             }
             part = parent;
         }
@@ -114,7 +114,7 @@ final class StoreBackup {
         try {
             OwnerOnly.createNewFolder(target);
         } catch (final FileAlreadyExistsException e) {
-            throw new StoreRefusedException(e.getFile() + " exists: name a new folder for the backup", e);
+            throw new StoreRefusedException(e.getFile() + " exists: name a new directory for the backup", e);
         }
         try {
             step.run();

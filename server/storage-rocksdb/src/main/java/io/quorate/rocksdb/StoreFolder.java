@@ -119,7 +119,8 @@ final class StoreFolder implements AutoCloseable {
     }
 
     private static StoreRefusedException noStore(final Path path) {
-        return new StoreRefusedException(path + " holds no store of a Quorate node: name the folder given by --data");
+        return new StoreRefusedException(
+                path + " holds no store of a Quorate node: name the directory given by --data");
     }
 
     /** Whether a store may be created here. */
@@ -128,7 +129,7 @@ final class StoreFolder implements AutoCloseable {
             return true;
         }
         if (!Files.isDirectory(path)) {
-            throw new StoreRefusedException(path + " is a file: name a folder");
+            throw new StoreRefusedException(path + " is a file: name a directory");
         }
         if (Files.exists(path.resolve(StoreIdentity.FILE))) {
             return false;
@@ -136,7 +137,7 @@ final class StoreFolder implements AutoCloseable {
         try (Stream<Path> files = Files.list(path)) {
             if (files.map(file -> file.getFileName().toString()).anyMatch(name -> !IN_EMPTY_FOLDERS.contains(name))) {
                 throw new StoreRefusedException(path + " has files, but no " + StoreIdentity.FILE
-                        + ": name an empty folder, or restore the missing file");
+                        + ": name an empty directory, or restore the missing file");
             }
         }
         return true;
@@ -146,11 +147,11 @@ final class StoreFolder implements AutoCloseable {
             throws StoreRefusedException {
         if (!found.member().equals(config.selfName())) {
             throw new StoreRefusedException(path + " holds the data of member " + found.member() + ", not of "
-                    + config.selfName() + ": start that member, or name another folder");
+                    + config.selfName() + ": start that member, or name another directory");
         }
         if (!found.hash().equals(hash)) {
             throw new StoreRefusedException(path + " belongs to a cluster that places keys by " + found.hash()
-                    + ", not by " + hash + ": start the node with that hash, or name another folder");
+                    + ", not by " + hash + ": start the node with that hash, or name another directory");
         }
         try {
             ServedEpoch.check(found, config.ringState(0));
@@ -230,7 +231,7 @@ final class StoreFolder implements AutoCloseable {
     private static StoreRefusedException damaged(final Path path, final String what, final @Nullable Exception cause) {
         return new StoreRefusedException(
                 path + " is damaged: " + what
-                        + "; see 'quorate node check', restore a backup, or start with an empty folder",
+                        + "; see 'quorate node check', restore a backup, or start with an empty directory",
                 cause);
     }
 
@@ -255,7 +256,7 @@ final class StoreFolder implements AutoCloseable {
             final StoreSummary now = new StoreSummary(boots, before.keyCount());
             now.write(database);
             identity.countBoot(now.bootCount(), alwaysSyncs);
-            Objects.requireNonNull(lock, "a node locks its folder").sign();
+            Objects.requireNonNull(lock, "a node locks its directory").sign();
             return now;
         } catch (final RocksDBException e) {
             if (DamageMark.isDamage(e)) {
@@ -270,7 +271,7 @@ final class StoreFolder implements AutoCloseable {
 
     static String olderThanIdentity(final Path path, final long boots) {
         return path.resolve(DATABASE) + " is from start " + boots + " of the node, older than " + StoreIdentity.FILE
-                + " beside it: files are missing or were replaced; restore a backup, or start with an empty folder";
+                + " beside it: files are missing or were replaced; restore a backup, or start with an empty directory";
     }
 
     DamageMark damageMark() {

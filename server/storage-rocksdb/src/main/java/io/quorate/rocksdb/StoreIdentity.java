@@ -133,7 +133,7 @@ final class StoreIdentity implements StoreFacts {
         }
         if (last < 0 || !text.substring(last).strip().equals(CHECKSUM + checksum(text.substring(0, last)))) {
             throw new StoreRefusedException(
-                    file + " is damaged or was edited: restore a backup, or start with an empty folder");
+                    file + " is damaged or was edited: restore a backup, or start with an empty directory");
         }
         return new StoreIdentity(folder, lines);
     }

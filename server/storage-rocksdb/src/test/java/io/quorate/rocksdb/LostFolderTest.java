@@ -46,7 +46,7 @@ class LostFolderTest {
 
             StoreFolder.deleteAll(data.resolve(part));
 
-            assertStops(store, data + " was deleted, moved or unmounted: put the folder back");
+            assertStops(store, data + " was deleted, moved or unmounted: put the directory back");
         }
         assertFalse(Files.exists(data.resolve(part)));
     }
@@ -60,7 +60,7 @@ class LostFolderTest {
 
             Files.move(data, away);
 
-            assertStops(store, "put the folder back and start the node again");
+            assertStops(store, "put the directory back and start the node again");
         }
         // A copy, since a store that has failed stays locked until its process ends.
         try (Stores store = Stores.open(Stores.crashed(away, temp.resolve("back")))) {
@@ -82,7 +82,7 @@ class LostFolderTest {
             Files.move(backup, data);
 
             assertThrows(UncheckedIOException.class, () -> store.engine.facts().remember("voted", "yes"));
-            assertStops(store, "its folder " + data);
+            assertStops(store, "its directory " + data);
         }
         assertEquals(before, Stores.contentOf(data));
     }
@@ -110,7 +110,7 @@ class LostFolderTest {
             Files.delete(name.startsWith(".") ? Stores.newest(data, name) : data.resolve(name));
 
             final String said = store.failure.get(60, TimeUnit.SECONDS);
-            assertTrue(said.contains(name) && said.contains("with an empty folder"), said);
+            assertTrue(said.contains(name) && said.contains("with an empty directory"), said);
         }
     }
 
@@ -133,7 +133,7 @@ class LostFolderTest {
             Files.move(data, temp.resolve("away"));
             Files.createFile(data);
 
-            assertStops(store, "its folder " + data);
+            assertStops(store, "its directory " + data);
         }
     }
 }

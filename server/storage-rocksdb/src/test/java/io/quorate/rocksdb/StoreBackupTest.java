@@ -170,7 +170,7 @@ class StoreBackupTest {
         engines.backup(data, backup);
         final Map<String, String> before = Stores.contentOf(backup);
 
-        assertRefused(data, temp.resolve("missing/../backup"), "a folder that does not exist");
+        assertRefused(data, temp.resolve("missing/../backup"), "a directory that does not exist");
         assertThrows(StoreRefusedException.class, () -> StoreBackup.fill(backup, () -> fail("it is another's")));
 
         assertEquals(before, Stores.contentOf(backup));
@@ -236,7 +236,8 @@ class StoreBackupTest {
         });
 
         final Path answer = temp.resolve("backup-1.done");
-        assertTrue(Files.readString(answer).contains("no permission for /backup/1: put the backup in a folder that"));
+        assertTrue(
+                Files.readString(answer).contains("no permission for /backup/1: put the backup in a directory that"));
         assertTrue(Files.getPosixFilePermissions(answer).contains(PosixFilePermission.OTHERS_READ));
     }
 

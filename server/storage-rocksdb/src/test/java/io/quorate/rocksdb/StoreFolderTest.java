@@ -55,7 +55,7 @@ class StoreFolderTest {
 
         assertTrue(refusal.getMessage().contains(folder.toString()), refusal::getMessage);
         assertTrue(refusal.getMessage().contains(reason), refusal::getMessage);
-        assertEquals(before, Stores.contentOf(folder), "the folder was changed");
+        assertEquals(before, Stores.contentOf(folder), "the directory was changed");
     }
 
     @Test

@@ -252,7 +252,7 @@ public final class GrpcNodeServer implements AutoCloseable {
         return credentials == null ? null : credentials.files().expiresAt();
     }
 
-    /** {@return how many requests were refused because their sender had no right to them; 0 without {@link GrpcNodeServerOptions#access()}} */
+    /** {@return how many requests were refused because their sender lacks the permission; 0 without {@link GrpcNodeServerOptions#access()}} */
     public long deniedCount() {
         return access == null ? 0 : access.log().deniedCount();
     }
@@ -282,7 +282,7 @@ public final class GrpcNodeServer implements AutoCloseable {
                         this::refusedConnectionCount),
                 NodeMeter.counter(
                         "quorate.node.requests.denied",
-                        "Requests refused because their sender had no right to them.",
+                        "Requests refused because their sender lacks the permission.",
                         this::deniedCount),
                 NodeMeter.counter(
                         "quorate.node.requests.limited",

@@ -44,9 +44,9 @@ public final class CertsCommand implements Callable<Integer> {
 
     @Option(
             names = "--out",
-            paramLabel = "FOLDER",
+            paramLabel = "DIR",
             required = true,
-            description = "Folder for the files. An existing CA in it is reused.")
+            description = "Directory for the files. An existing CA in it is reused.")
     private Path folder;
 
     @Option(

@@ -62,8 +62,9 @@ public final class UpCommand implements Callable<Integer> {
 
     @Option(
             names = "--data",
-            paramLabel = "FOLDER",
-            description = "Keep the nodes' data and logs in this folder, for the next start (default: data in memory).")
+            paramLabel = "DIR",
+            description =
+                    "Keep the nodes' data and logs in this directory, for the next start (default: data in memory).")
     private @Nullable Path data;
 
     @Option(
@@ -132,13 +133,13 @@ public final class UpCommand implements Callable<Integer> {
                 throw new UsageError(
                         spec,
                         "--data=" + data + " belongs to nodes on the ports " + known
-                                + ": use those, or name another folder");
+                                + ": use those, or name another directory");
             }
             return Files.createDirectories(data);
         } catch (final IOException e) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "the nodes' folder cannot be used: " + FileErrors.of(e) + ": name another with --data",
+                    "the nodes' directory cannot be used: " + FileErrors.of(e) + ": name another with --data",
                     e);
         }
     }

@@ -65,7 +65,7 @@ class DataFolderTest {
         assertEquals(0, Cli.run("node", "check", "--data=" + backup).exitCode());
         final Cli.Result again = Cli.run("node", "backup", "--data=" + data, backup.toString());
         assertEquals(ExitCode.USAGE, again.exitCode());
-        assertTrue(again.err().contains("exists: name a new folder"), again::toString);
+        assertTrue(again.err().contains("exists: name a new directory"), again::toString);
 
         Files.delete(data.resolve("db/CURRENT"));
         final Cli.Result damaged = Cli.run("node", "check", "--data=" + data);

@@ -157,13 +157,13 @@ final class ClusterChoice {
     String objection(final Node node, final RingState state, final Topology current) {
         if (isStray(state, current.ring())) {
             return "node " + node.name()
-                    + " is a cluster of its own: start it on its own data folder, with the --ring or"
+                    + " is a cluster of its own: start it on its own data directory, with the --ring or"
                     + " --peers of the other members"
                     + (current.ring().nodeCount() == 1 ? "; if the cluster is new, restart this client" : "");
         }
         if (isOfOtherHistory(state)) {
             return "node " + node.name() + " belongs to another cluster: its history is " + historyOf(state) + ", not "
-                    + history + "; start it on its own data folder, with the --ring or --peers of the other members";
+                    + history + "; start it on its own data directory, with the --ring or --peers of the other members";
         }
         final long epoch = current.ring().epoch();
         final Roster roster = state.roster();

@@ -14,11 +14,11 @@ record NoVote(String text, @Nullable Revocation revocation) {
 
     /** The fix for a server with the data of another cluster. */
     static final String OWN_FOLDER =
-            "start it on its own folder, or on an empty one and then run quorate redis rebuild";
+            "start it on its own directory, or on an empty one and then run quorate redis rebuild";
 
     /** A store without a history, among members whose history it has had no part in. Either side may be on the wrong folders. */
     static final NoVote FOREIGN_STORE = because(
-            "its store is not the one that the other members know: start every member on its own folder; if they are, start this one on an empty one and then run quorate redis rebuild");
+            "its store is not the one that the other members know: start every member on its own directory; if they are, start this one on an empty one and then run quorate redis rebuild");
 
     static NoVote because(final String text) {
         return new NoVote(text, null);

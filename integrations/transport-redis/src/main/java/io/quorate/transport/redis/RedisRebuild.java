@@ -378,7 +378,7 @@ public final class RedisRebuild {
                         records == 0
                                 ? null
                                 : "it has " + records + " records, and nothing says of which cluster: start it on an"
-                                        + " empty folder, or add --accept-loss to make them this cluster's");
+                                        + " empty directory, or add --accept-loss to make them this cluster's");
             }
         }
     }

@@ -332,7 +332,7 @@ public final class RedisRing {
 
     private static String adviceOnRecords(final Marker marker, final List<Server> known, final String prefix) {
         if (marker.ring() == null) {
-            return " Start it on an empty folder, or choose another key prefix than " + prefix;
+            return " Start it on an empty directory, or choose another key prefix than " + prefix;
         }
         // A store that is revoked, being rebuilt (inactive) or restored with all others may have the last copy.
         final boolean hasOnlyCopies = marker.store() != null
@@ -340,8 +340,8 @@ public final class RedisRing {
                 && marker.requireRing().members().stream().allMatch(RingMember::active)
                 && known.stream().anyMatch(RingChange::hasVoted);
         return hasOnlyCopies
-                ? " They are copies from a change of members that was not finished: start it on an empty folder"
-                : " To keep them: quorate redis rebuild --accept-loss. Otherwise start it on an empty folder";
+                ? " They are copies from a change of members that was not finished: start it on an empty directory"
+                : " To keep them: quorate redis rebuild --accept-loss. Otherwise start it on an empty directory";
     }
 
     /** A user with the rights of a client may bootstrap a cluster on servers that hold other programs' keys. */
@@ -397,7 +397,7 @@ public final class RedisRing {
         }
         if (!server.node().name().equals(marker.name())) {
             return "it has the data of the member " + marker.name() + " (" + marker.cluster()
-                    + "): name the servers of one cluster as its ring does, or start it on an empty folder";
+                    + "): name the servers of one cluster as its ring does, or start it on an empty directory";
         }
         if (marker.isOf(state) || found.epoch() < state.epoch()) {
             return null;

@@ -99,7 +99,7 @@ final class RestartCheck {
             return remembered;
         }
         return NoVote.because("it was restarted, and none of the other members " + others
-                + " can confirm that it has its latest files: start one of them on its own folder; if they are gone"
+                + " can confirm that it has its latest files: start one of them on its own directory; if they are gone"
                 + " for good: quorate redis rebuild --accept-loss --replace OLD=NEW,...");
     }
 

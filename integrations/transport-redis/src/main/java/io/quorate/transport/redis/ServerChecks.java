@@ -46,7 +46,7 @@ final class ServerChecks {
     /** Why a server has no vote, although it is a good one; null if it has. */
     static @Nullable String lostVote(final @Nullable StoreId id, final RedisInfo info) {
         if (id == null) {
-            return "it has lost its data, or was never in a ring: start it on its own folder, or " + REBUILD
+            return "it has lost its data, or was never in a ring: start it on its own directory, or " + REBUILD
                     + ", or begin a new, empty cluster: quorate redis init";
         }
         final Revocation revocation = id.revocation();

@@ -69,7 +69,7 @@ record Survey(List<Server> servers, List<String> problems) {
         final List<String> causes = new ArrayList<>(problems);
         servers.forEach(server -> causes.add(server.address() + ": it knows no ring"));
         return new IOException("no server knows the ring: name one that has its data, or start them on their own"
-                + " folders. If all data is gone for good, begin a new, empty cluster: quorate redis init ("
+                + " directories. If all data is gone for good, begin a new, empty cluster: quorate redis init ("
                 + String.join("; ", causes) + ")");
     }
 

@@ -50,8 +50,8 @@ class ClusterHistoryTest {
         final List<Path> own = foundAndWrite();
         emptyAll();
 
-        assertSays("start it on its own folder", cluster.whyNoVote(A));
-        assertRefused("start them on their own folders", cluster::rebuildAcceptingLoss);
+        assertSays("start it on its own directory", cluster.whyNoVote(A));
+        assertRefused("start them on their own directories", cluster::rebuildAcceptingLoss);
 
         for (final int server : ALL) {
             cluster.restartOn(server, own.get(server));
@@ -71,8 +71,8 @@ class ClusterHistoryTest {
         for (final int server : List.of(A, B)) {
             cluster.restartOn(server, own.get(server));
             assertSays("the data of another cluster", cluster.whyNoVote(server));
-            assertRefused("on its own folder", cluster::rebuildAcceptingLoss);
-            assertRefused("on its own folder", () -> cluster.init(USUAL, A, B, C));
+            assertRefused("on its own directory", cluster::rebuildAcceptingLoss);
+            assertRefused("on its own directory", () -> cluster.init(USUAL, A, B, C));
         }
         cluster.restartOn(C, own.get(C));
 
@@ -109,8 +109,8 @@ class ClusterHistoryTest {
         cluster.init(USUAL.withKeyPrefix("app:"), A, B, C);
         cluster.restartOn(A, own.get(A));
 
-        assertSays("start every member on its own folder", cluster.whyNoVote(A));
-        assertRefused("start every member on its own folder", cluster::rebuild);
+        assertSays("start every member on its own directory", cluster.whyNoVote(A));
+        assertRefused("start every member on its own directory", cluster::rebuild);
 
         cluster.restartOn(B, own.get(B));
         cluster.restartOn(C, own.get(C));
@@ -160,9 +160,9 @@ class ClusterHistoryTest {
         final List<Path> own = foundAndWrite();
         cluster.restartOn(A, cluster.copyOf(own.get(C)));
 
-        assertSays("start it on its own folder", cluster.whyNoVote(A));
+        assertSays("start it on its own directory", cluster.whyNoVote(A));
         cluster.target(B);
-        assertRefused("start it on its own folder", cluster::rebuild);
+        assertRefused("start it on its own directory", cluster::rebuild);
 
         cluster.restartOn(A, own.get(A));
         cluster.target(A, B, C);

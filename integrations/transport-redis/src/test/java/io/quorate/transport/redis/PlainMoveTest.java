@@ -254,7 +254,7 @@ class PlainMoveTest {
         final String refusal =
                 assertThrows(IOException.class, () -> change(4, FIVE)).getMessage();
 
-        assertSays("empty folder", refusal);
+        assertSays("empty directory", refusal);
         assertFalse(refusal.contains("--accept-loss"), refusal);
         cluster.restartOn(D, cluster.emptyFolder());
         cluster.restartOn(E, cluster.emptyFolder());

@@ -68,7 +68,7 @@ public enum UserFile {
 
     private static byte[] bytes(final Path file, final String content, final int maxBytes) throws IOException {
         if (Files.isDirectory(file)) {
-            throw new IOException(file + " is a folder: name a file with " + content);
+            throw new IOException(file + " is a directory: name a file with " + content);
         }
         final byte[] bytes;
         // Pipes and devices have no size to ask for.

@@ -51,7 +51,7 @@ class UserFileTest {
                 assertThrows(NoSuchFileException.class, () -> UserFile.ACCESS.text(missing))
                         .getMessage());
         assertEquals(
-                temp + " is a folder: name a file with a secret",
+                temp + " is a directory: name a file with a secret",
                 assertThrows(IOException.class, () -> UserFile.SECRET.text(temp))
                         .getMessage());
         assertEquals(

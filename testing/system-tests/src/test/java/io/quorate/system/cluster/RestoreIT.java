@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of backups: from a cluster that loses a folder, into another one. */
 @Timeout(600)
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the folder of a running node cannot be moved")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the directory of a running node cannot be moved")
 @Tag("slow")
 class RestoreIT {
     private static final int KEYS = 1_000;
@@ -117,7 +117,7 @@ class RestoreIT {
         Files.move(old.data(2), temp.resolve("lost"));
         final Cli.Result stopped = old.node(2).end();
         assertEquals(ExitCode.DISK_FAILED, stopped.exitCode(), stopped::toString);
-        assertTrue(stopped.err().contains("start the node with an empty folder"), stopped::toString);
+        assertTrue(stopped.err().contains("start the node with an empty directory"), stopped::toString);
 
         old.node(1).kill();
         assertBacksUp(old.data(1), 1);

@@ -117,7 +117,7 @@ final class WrongTimeIT {
         assertSays(0, "counter", Cli.run("export", "--accept-loss", "--backup=" + temp.resolve("copy-0")));
         useSnapshot(0);
         restartAll();
-        nodes.node(0).awaitErr("If the other members vote, start it on an empty folder");
+        nodes.node(0).awaitErr("If the other members vote, start it on an empty directory");
         nodes.kill(0);
         Files.move(nodes.data(0), temp.resolve("refused"));
         nodes.restart(0, Map.of());

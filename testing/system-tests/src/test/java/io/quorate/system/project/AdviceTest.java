@@ -22,7 +22,16 @@ class AdviceTest {
     private static final Pattern QUERY = Pattern.compile("quorate(?:\\+\\w+)?://[^\\s?`\"']*(\\?[^\\s`\"']+)");
     private static final Pattern PARAMETER = Pattern.compile("[?&]([a-z-]+)");
     private static final List<String> PAGES = List.of(
-            "upgrading", "troubleshooting", "client", "security", "operating", "mistakes", "failures", "direct");
+            "upgrading",
+            "upgrading-old",
+            "client-reference",
+            "troubleshooting",
+            "client",
+            "security",
+            "operating",
+            "mistakes",
+            "failures",
+            "direct");
 
     /** Of zstd, redis-cli and redis-server. */
     private static final List<String> OF_OTHER_PROGRAMS = List.of("--long", "--cluster", "--replicaof");

@@ -105,13 +105,13 @@ public final class AccessFile implements AutoCloseable {
                 apply(AccessRules.parse(now));
                 applied = now;
                 lastProblem = null;
-                LOG.info("the rights in {} have changed", file);
+                LOG.info("the permissions in {} have changed", file);
             }
         } catch (final Throwable e) {
             final String problem = messageOf(e);
             if (!problem.equals(lastProblem)) {
                 lastProblem = problem;
-                LOG.warn("{} cannot be used, so the old rights stay: {}", file, problem);
+                LOG.warn("{} cannot be used, so the old permissions stay: {}", file, problem);
             }
         }
     }

@@ -122,7 +122,7 @@ public final class RepairCommand implements Callable<Integer> {
                 + Numbers.counted(state.byteCount(), "byte") + " compared and pulled"
                 + (state.skipped().isEmpty() ? "" : "; could not ask " + String.join(", ", state.skipped())));
         if (state.damagedCount() > 0) {
-            say(node.name() + " has damaged records: start it with an empty folder");
+            say(node.name() + " has damaged records: start it with an empty directory");
         }
         return state.skipped().isEmpty() && state.damagedCount() == 0;
     }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
                     + " data, it takes a moment and hardly any space.",
             "Refuses a node that still lacks keys. A running node makes the backup itself, so its account must be"
                     + " allowed to create TARGET.",
-            "To restore one node, stop it, move its folder away, and put a copy of the backup in its place. To restore"
+            "To restore one node, stop it, move its directory away, and put a copy of the backup in its place. To restore"
                     + " a whole cluster, use 'quorate cluster restore' (docs/backup.md)."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -33,16 +33,16 @@ public final class BackupCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--data", paramLabel = "FOLDER", required = true, description = "The folder of the node.")
+    @Option(names = "--data", paramLabel = "DIR", required = true, description = "The directory of the node.")
     private Path data;
 
-    @Parameters(paramLabel = "TARGET", description = "The folder to create for the backup.")
+    @Parameters(paramLabel = "TARGET", description = "The directory to create for the backup.")
     private Path target;
 
     @Override
     public Integer call() {
         if (Files.exists(target)) {
-            throw new CommandFailure(ExitCode.USAGE, target + " exists: name a new folder for the backup");
+            throw new CommandFailure(ExitCode.USAGE, target + " exists: name a new directory for the backup");
         }
         final StoreLabel label;
         try {

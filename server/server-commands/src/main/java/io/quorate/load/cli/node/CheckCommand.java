@@ -31,7 +31,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--data", paramLabel = "FOLDER", required = true, description = "The folder of the node.")
+    @Option(names = "--data", paramLabel = "DIR", required = true, description = "The directory of the node.")
     private Path data;
 
     @Override
@@ -59,7 +59,7 @@ public final class CheckCommand implements Callable<Integer> {
                 .getErr()
                 .println((label.isBackup()
                                 ? "make a new backup, or use those of other members"
-                                : "start the node with an empty folder, and it gets its keys from the other replicas")
+                                : "start the node with an empty directory, and it gets its keys from the other replicas")
                         + "; if there are none, 'quorate cluster restore --accept-loss' saves what can be read");
         return ExitCode.VIOLATION;
     }

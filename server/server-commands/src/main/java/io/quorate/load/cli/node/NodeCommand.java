@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "node",
         description = {
-            "Runs a storage node, which stores its keys in the --data folder or keeps them in memory.",
+            "Runs a storage node, which stores its keys in the --data directory or keeps them in memory.",
             "It prints \"listening on HOST:PORT\" when it is ready and runs until it is stopped, with exit"
                     + " code 0 after SIGTERM, 130 after Ctrl-C and 7 after a disk failure."
         },
@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
             "  quorate node --listen 127.0.0.1:7002 --peers $P &",
             "  quorate node --listen 127.0.0.1:7003 --peers $P &",
             "",
-            "With --data=FOLDER (a different folder for each node), nodes keep their keys across restarts.",
+            "With --data=DIR (a different directory for each node), nodes keep their keys across restarts.",
             "",
             "With --ring=SOURCE instead of --peers, the nodes take their members from where 'quorate cluster init' has"
                     + " put them.",

@@ -24,9 +24,9 @@ public final class BackupScan {
 
     @Option(
             names = OPTION,
-            paramLabel = "FOLDER",
+            paramLabel = "DIR",
             description =
-                    "Read this backup, or the folder of a stopped node, instead of --target. Repeat it for each member: by default, two of each key's three replicas are needed.")
+                    "Read this backup, or the directory of a stopped node, instead of --target. Repeat it for each member: by default, two of each key's three replicas are needed.")
     private List<Path> folders = List.of();
 
     @Mixin

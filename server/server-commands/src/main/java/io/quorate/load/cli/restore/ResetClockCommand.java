@@ -153,7 +153,7 @@ public final class ResetClockCommand implements Callable<Integer> {
             reset.run();
             // Versions within the limit were left, and would hide the next writes.
             Thread.sleep(HybridLogicalClock.DEFAULT_MAX_AHEAD_MS);
-            say("the clock is reset. Start the clients, and make new backups: the members refuse older folders");
+            say("the clock is reset. Start the clients, and make new backups: the members refuse older directories");
         } else {
             say("nothing was changed" + (isAhead ? ". If the clocks are right, stop all clients, and add --yes" : ""));
         }

@@ -33,7 +33,7 @@ final class SourceOptions {
     @Parameters(
             paramLabel = "BACKUP",
             arity = "0..*",
-            description = "Folders made by 'quorate node backup', or those of stopped nodes. They are only read.")
+            description = "Directories made by 'quorate node backup', or those of stopped nodes. They are only read.")
     private List<Path> folders = List.of();
 
     @Option(

@@ -354,7 +354,7 @@ public final class StorePull {
                 puller.onFailure(
                         source.member(),
                         tally.damagedCount() > 0
-                                ? "records of this node are damaged: start it on an empty folder"
+                                ? "records of this node are damaged: start it on an empty directory"
                                 : "this node cannot store its keys"
                                         + (store.isNearlyFull()
                                                 ? ", since it is full: delete keys, or give it more space"

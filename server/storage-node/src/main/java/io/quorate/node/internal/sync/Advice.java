@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
 final class Advice {
 
     private static final String EMPTY_FOLDER =
-            "if it is the wrong folder, start this node on its own one, or on an empty one";
+            "if it is the wrong directory, start this node on its own one, or on an empty one";
 
     private static final String OLD_COPY =
-            "its data folder is out of date, like a volume snapshot, and too few members have a later one."
-                    + " If the latest folders still exist, start the nodes on them. If only such copies are left, restart all nodes with"
+            "its data directory is out of date, like a volume snapshot, and too few members have a later one."
+                    + " If the latest directories still exist, start the nodes on them. If only such copies are left, restart all nodes with"
                     + " --accept-loss: they merge the copies in place. Then remove the option. Writes and deletes since the oldest copy may be undone."
                     + " So may an earlier delete that one member had missed: start all nodes together, and see docs/mistakes.md";
     private static final String BEFORE_CLOCK_RESET =
-            "its data folder is from before 'quorate cluster reset-clock', so its versions may hide later writes."
-                    + " If the other members vote, start it on an empty folder. Otherwise restart all nodes with --accept-loss, and repeat that command";
+            "its data directory is from before 'quorate cluster reset-clock', so its versions may hide later writes."
+                    + " If the other members vote, start it on an empty directory. Otherwise restart all nodes with --accept-loss, and repeat that command";
 
     private final LocalStore store;
     private final NodeRing nodeRing;
@@ -100,15 +100,17 @@ final class Advice {
     }
 
     static String otherHistoryInSource(final ClusterHistory own, final ClusterHistory recorded, final String location) {
-        return "its data folder " + belongsTo(own) + ", but " + location + " records history " + recorded.id()
-                + ". The folder is left as it is: " + EMPTY_FOLDER + ". If this folder is the real one, stop all nodes,"
-                + " delete " + location + ", and start all nodes on their real folders";
+        return "its data directory " + belongsTo(own) + ", but " + location + " records history " + recorded.id()
+                + ". The directory is left as it is: " + EMPTY_FOLDER
+                + ". If this directory is the real one, stop all nodes,"
+                + " delete " + location + ", and start all nodes on their real directories";
     }
 
     private static String otherHistoryAtPeer(final ClusterHistory own, final PeerAnswer foreign) {
-        return "its data folder " + belongsTo(own) + ", but " + foreign.member() + " votes in another one. The folder"
-                + " is left as it is: " + EMPTY_FOLDER + ". If the others were started on empty folders by mistake,"
-                + " stop all nodes, and start all on their real folders. To bring a backup into this cluster, use"
+        return "its data directory " + belongsTo(own) + ", but " + foreign.member()
+                + " votes in another one. The directory"
+                + " is left as it is: " + EMPTY_FOLDER + ". If the others were started on empty directories by mistake,"
+                + " stop all nodes, and start all on their real directories. To bring a backup into this cluster, use"
                 + " 'quorate cluster restore'";
     }
 
@@ -125,7 +127,7 @@ final class Advice {
 
     private String whyTooFew() {
         if (roster.phase() == StoreRoster.Phase.VOTED) {
-            return "too few members have their data: the others have started on empty folders, backups or older snapshots";
+            return "too few members have their data: the others have started on empty directories, backups or older snapshots";
         }
         return join.mayLackSingleCopies()
                 ? "its store may have held the only copy of a write"
@@ -134,21 +136,21 @@ final class Advice {
 
     private String tooFewSources() {
         return whyTooFew()
-                + ". If a data folder is only missing, for example because a volume is not mounted, start that node on"
+                + ". If a data directory is only missing, for example because a volume is not mounted, start that node on"
                 + " it. If it is gone for good, restart the waiting nodes with --accept-loss, which keeps every record that is"
-                + " left, also in backups that serve as data folders. Or write backups into a new cluster with"
+                + " left, also in backups that serve as data directories. Or write backups into a new cluster with"
                 + " 'quorate cluster restore'";
     }
 
     private static String damagedSource(final String damage) {
         return damage
-                + ", and too few others have them. Restart this node with --accept-loss, on its old data folder if that"
+                + ", and too few others have them. Restart this node with --accept-loss, on its old data directory if that"
                 + " still exists: it then keeps every record that can be read";
     }
 
     static String lostOrDeleted(final long count) {
-        return "its data folder has " + count + " old records that no other member has. They were deleted since, or"
+        return "its data directory has " + count + " old records that no other member has. They were deleted since, or"
                 + " the cluster has lost them. To keep them, restart this node with --accept-loss. To"
-                + " drop them, start it on an empty folder";
+                + " drop them, start it on an empty directory";
     }
 }

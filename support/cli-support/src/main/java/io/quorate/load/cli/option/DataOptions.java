@@ -34,9 +34,9 @@ public final class DataOptions {
 
     @Option(
             names = "--data",
-            paramLabel = "FOLDER",
+            paramLabel = "DIR",
             description =
-                    "Store the keys in this folder, which is created if it is missing (default: keep them in memory"
+                    "Store the keys in this directory, which is created if it is missing (default: keep them in memory"
                             + " until the node stops).")
     private @Nullable Path data;
 
@@ -77,7 +77,7 @@ public final class DataOptions {
     public void check() {
         if (data == null && (sync != null || memory != null || allowDataLoss)) {
             final String option = sync != null ? "--sync" : memory != null ? "--data-memory" : "--allow-data-loss";
-            throw new UsageError(spec, option + " is only for nodes with --data: name a folder, or leave it out");
+            throw new UsageError(spec, option + " is only for nodes with --data: name a directory, or leave it out");
         }
     }
 
@@ -98,7 +98,7 @@ public final class DataOptions {
         } catch (final IllegalStateException e) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--data needs quorate-rocksdb.jar in the folder of quorate.jar: copy it there; ./quorate and 'mvn"
+                    "--data needs quorate-rocksdb.jar in the directory of quorate.jar: copy it there; ./quorate and 'mvn"
                             + " -pl :quorate-storage-rocksdb -am package' build it",
                     e);
         }
@@ -109,7 +109,8 @@ public final class DataOptions {
         if (e instanceof AccessDeniedException) {
             return new CommandFailure(
                     ExitCode.USAGE,
-                    "--data: " + FileErrors.of(e) + ": use the account that owns the folder, or name another folder",
+                    "--data: " + FileErrors.of(e)
+                            + ": use the account that owns the directory, or name another directory",
                     e);
         }
         return e instanceof StoreRefusedException

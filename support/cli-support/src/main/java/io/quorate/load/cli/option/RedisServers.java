@@ -72,7 +72,7 @@ public final class RedisServers {
         } catch (final ClassNotFoundException e) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "Redis servers need quorate-redis.jar in the folder of quorate.jar: copy it there; ./quorate and 'mvn"
+                    "Redis servers need quorate-redis.jar in the directory of quorate.jar: copy it there; ./quorate and 'mvn"
                             + " -pl :quorate-transport-redis -am package' build it",
                     e);
         }
