@@ -154,11 +154,11 @@ public final class AdaptiveLimit {
     }
 
     /**
-     * The time that the phase after this one needs; 0 unless the limit is controlled. A lone operation needs less, or its client
+     * The time that the phase after this one needs; 0 unless the limit is controlled and this one was slow. A lone operation needs less, or its client
      * would lose its share.
      */
     public long nextPhaseNs(final Flight flight, final long nowNs) {
-        if (!isControlled() || usual.isPrompt(flight.delayNs(nowNs))) {
+        if (!isControlled() || flight.delayNs(nowNs) <= promptNs) {
             return 0;
         }
         final long delayNs = Math.max(flight.delayNs(nowNs), answerDelayNs);

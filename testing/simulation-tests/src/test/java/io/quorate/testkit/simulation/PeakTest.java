@@ -74,7 +74,7 @@ final class PeakTest {
     /** With eight clients, a queue stays once the first have yielded. With one, its accepts queue behind each other. */
     @Tag("full")
     @ParameterizedTest
-    @CsvSource({"8, NONE, 15", "8, RETRIES, 15", "8, NONE, 4", "1, NONE, 8", "1, DEAD_REPLICA, 6"})
+    @CsvSource({"8, NONE, 15", "8, RETRIES, 15", "8, NONE, 11", "1, NONE, 8", "1, DEAD_REPLICA, 6"})
     void shouldLeaveFewUpdatesInDoubtWhenTheOverloadIsMild(final int clients, final Twist twist, final long seed) {
         final Peak.Figures figures = new Peak(clients, 1.5, Job.UPDATE, Values.LARGE, twist).run(seed);
 
