@@ -100,6 +100,7 @@ public final class ServerWatch implements AutoCloseable {
     private volatile long bufferBytes;
     private volatile Room.@Nullable Reading firstToFill;
     private volatile Room.@Nullable Reading fullestAtStart;
+    private volatile Room.@Nullable Reading fullestNow;
     private volatile boolean allowsLargeReads;
     private volatile @Nullable Remark problem;
     private volatile long roomBytes = Long.MAX_VALUE;
@@ -301,9 +302,11 @@ public final class ServerWatch implements AutoCloseable {
         }
     }
 
-    /** The same for a measured write, without a look. Readings amid the load would count its buffers. */
+    /** The same for a measured write, without a look. The last one may have counted the load's own buffers. */
     boolean admitsAtOnce(final long bytes) {
-        return bytes <= Costs.FREE_BYTES || fitsOrStops(bytes, fullestAtStart);
+        return bytes <= Costs.FREE_BYTES
+                || fullestAtStart == null
+                || (fitsOrStops(bytes, fullestAtStart) && fitsOrStops(bytes - bufferBytes, fullestNow));
     }
 
     private Room.@Nullable Reading fullest() {
@@ -448,6 +451,7 @@ public final class ServerWatch implements AutoCloseable {
             silent.addAll(room.silent(nowNs));
         }
         firstToFill = room.firstToFill(nowNs);
+        fullestNow = fullest();
         roomBytes = isGuarding ? room.after(0) : Long.MAX_VALUE;
         // After the room, or a preload could spend the old room again.
         seenBytes = seen;

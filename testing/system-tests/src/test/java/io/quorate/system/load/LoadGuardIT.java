@@ -62,7 +62,7 @@ class LoadGuardIT {
     void shouldStopBeforeItsWriteWhenALateValueDoesNotFit() {
         try (TestRedis redis = cacheWith(2_000_000)) {
             load(
-                            "run --keys=20 --value-size=lognormal:1000,35000 --mix=put=100 --closed=8 --warmup=0s --ops=2000k --seed=1",
+                            "run --keys=20 --value-size=lognormal:1000,35000 --mix=put=100 --closed=8 --warmup=0s --ops=2000k --seed=4",
                             "redis://" + redis.address())
                     .expect(1, "one operation may need");
             assertEquals("0", info(redis, "evicted_keys"));
