@@ -75,10 +75,6 @@
           </from>
           <to>
             <image>${image.name}</image>
-            <!-- The manifests name this tag, and must also find the image of a build without -Drevision. -->
-            <tags>
-              <tag>0.8.0</tag>
-            </tags>
           </to>
           <outputPaths>
             <tar>${project.build.directory}/quorate-image.tar</tar>
@@ -143,4 +139,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The manifests name this tag, and must also find the image of a build without -Drevision. -->
+    <profile>
+      <id>plain-build</id>
+      <activation>
+        <property>
+          <name>!revision</name>
+        </property>
+      </activation>
+      <properties>
+        <jib.to.tags>0.8.0</jib.to.tags>
+      </properties>
+    </profile>
+  </profiles>
 </project>

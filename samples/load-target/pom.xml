@@ -65,7 +65,7 @@
     </plugins>
   </build>
 
-  <!-- Lets the sample build after a plain "mvn install" of Quorate. Leave it out of your own project. -->
+  <!-- These let the sample build after a plain "mvn install" of Quorate. Leave them out of your own project. -->
   <profiles>
     <profile>
       <id>plain-install</id>
@@ -73,6 +73,17 @@
         <file>
           <missing>${user.home}/.m2/repository/io/quorate/quorate-client-core/0.8.0/quorate-client-core-0.8.0.jar</missing>
         </file>
+      </activation>
+      <properties>
+        <quorate.version>0.1.0-SNAPSHOT</quorate.version>
+      </properties>
+    </profile>
+    <profile>
+      <id>other-repository</id>
+      <activation>
+        <property>
+          <name>maven.repo.local</name>
+        </property>
       </activation>
       <properties>
         <quorate.version>0.1.0-SNAPSHOT</quorate.version>

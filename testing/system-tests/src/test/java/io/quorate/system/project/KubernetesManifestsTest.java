@@ -90,7 +90,7 @@ class KubernetesManifestsTest {
                 .newDocumentBuilder()
                 .parse(Project.file("packaging/image/pom.xml").toFile())
                 .getDocumentElement();
-        final String version = build.getElementsByTagName("tag").item(0).getTextContent();
+        final String version = build.getElementsByTagName("jib.to.tags").item(0).getTextContent();
         final String name = build.getElementsByTagName("image.name").item(0).getTextContent();
         for (final Object workload : List.of(
                 KubernetesManifests.read("load.yaml", "Job"),

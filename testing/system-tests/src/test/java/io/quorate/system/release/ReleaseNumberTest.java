@@ -51,7 +51,7 @@ class ReleaseNumberTest {
     void shouldNameThisVersionWhenAFileTellsWhatToInstall() throws IOException {
         final String version = "0." + ReleaseNumber.CURRENT + ".0";
         assertTrue(Files.readString(Project.file("README.md")).contains("-Drevision=" + version));
-        assertTrue(Files.readString(Project.file("packaging/image/pom.xml")).contains("<tag>" + version));
+        assertTrue(Files.readString(Project.file("packaging/image/pom.xml")).contains("<jib.to.tags>" + version));
         for (final String sample : List.of("load-target", "modules", "quickstart", "spring-boot")) {
             final String pom = Files.readString(Project.file("samples/" + sample + "/pom.xml"));
             assertTrue(pom.contains("<quorate.version>" + version), sample);
