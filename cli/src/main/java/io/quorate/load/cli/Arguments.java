@@ -33,8 +33,8 @@ final class Arguments {
         if (folder.indexOf(DAMAGE) >= 0) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "Java cannot decode the name of the current folder in " + FileNames.platformCharset()
-                            + ", the charset of this locale: " + FileNames.FIX + ", or use another folder");
+                    "Java cannot decode the name of the current directory in " + FileNames.platformCharset()
+                            + ", the charset of this locale: " + FileNames.FIX + ", or use another directory");
         }
     }
 

@@ -225,7 +225,8 @@ public final class Quorate implements Runnable {
     /** Refuses an empty name, for example from an unset variable in a script: it would mean the current folder. */
     private static Path path(final String name) {
         if (name.isEmpty()) {
-            throw new TypeConversionException("the name is empty: use a file or folder, or . for the current folder");
+            throw new TypeConversionException(
+                    "the name is empty: use a file or directory, or . for the current directory");
         }
         try {
             return FileNames.path(name);

@@ -263,7 +263,7 @@ class UsageTest {
                 "ring --hash-key-file="
             })
     void shouldNotTakeAnEmptyNameForTheCurrentFolder(final String command) {
-        assertUsage("the name is empty: use a file or folder", command.split(" ", -1));
+        assertUsage("the name is empty: use a file or directory", command.split(" ", -1));
     }
 
     @Test

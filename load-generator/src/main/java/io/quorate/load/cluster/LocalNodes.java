@@ -56,7 +56,7 @@ public final class LocalNodes implements AutoCloseable {
             final List<Integer> known = data == null ? List.of() : portsIn(data);
             if (!known.isEmpty() && known.size() != count) {
                 throw new IOException(data + " holds the data of " + known.size() + " nodes, not of " + count
-                        + ": name another folder");
+                        + ": name another directory");
             }
             try {
                 return startOn(known.isEmpty() ? FreePorts.find(HOST, count) : known, options, logs, data);

@@ -21,7 +21,7 @@ record ConfigSource(String name, String text) {
             final Path file = FileNames.path(name);
             if (Files.isDirectory(file)) {
                 throw new ConfigException(
-                        name + " is a folder: use a file in it, for example " + file.resolve("run.json"));
+                        name + " is a directory: use a file in it, for example " + file.resolve("run.json"));
             }
             if (isJson(name)) {
                 return new ConfigSource(name, JsonFile.text(file));

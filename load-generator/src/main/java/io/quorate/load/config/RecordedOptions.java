@@ -87,7 +87,7 @@ public final class RecordedOptions {
         return data == null || isTyped.test("data")
                 ? secretProblem(recorded, isTyped)
                 : "a run folder may not choose where nodes write, and this one has " + shown("data", data)
-                        + ": name a folder by --data";
+                        + ": name a directory by --data";
     }
 
     private static String shown(final String name, final String value) {

@@ -44,7 +44,7 @@ public final class Lines implements Closeable {
         this.file = file.toString();
         this.limits = limits;
         if (Files.isDirectory(file)) {
-            throw new IOException(file + " is a folder");
+            throw new IOException(file + " is a directory");
         }
         // Pipes and devices have no size, and are stopped while they are read.
         if (Files.size(file) > limits.maxCost) {

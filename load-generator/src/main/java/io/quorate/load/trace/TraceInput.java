@@ -33,7 +33,7 @@ final class TraceInput {
         if (!Files.isRegularFile(file)) {
             throw new TraceException(
                     Files.exists(file)
-                            ? "this is a folder, a pipe or a device, and a trace is read more than once: name a file"
+                            ? "this is a directory, a pipe or a device, and a trace is read more than once: name a file"
                             : "there is no such file");
         }
         final InputStream raw = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES);

@@ -120,7 +120,7 @@ class ConfigDefaultsTest {
                 "--config",
                 file);
         assertUsage("does not exist", "load", "--config=" + temp.resolve("absent"));
-        assertUsage("is a folder", "load", "--config=" + temp);
+        assertUsage("is a directory", "load", "--config=" + temp);
         assertUsage("--config", "load", "--rate=1", "--config");
         for (final String never : new String[] {"config", "print-config", "help", "version", "verbose"}) {
             assertUsage("there is no option \"" + never + "\"", "load", "--config", write(never + ": true"));

@@ -199,7 +199,7 @@ class ConfigFileTest {
     @Test
     void shouldSayWhyAFileCannotBeRead() throws IOException {
         assertMessage("does not exist", temp.resolve("absent.yaml"));
-        assertMessage("is a folder: use a file in it, for example " + temp.resolve("run.json"), temp);
+        assertMessage("is a directory: use a file in it, for example " + temp.resolve("run.json"), temp);
         assertMessage("is not text in UTF-8", Files.write(temp.resolve("latin"), new byte[] {'a', (byte) 0xe9}));
         assertMessage("broken.json:1: this is not JSON", write("broken.json", "{\"schema\": "));
         assertMessage("this is not YAML", write("control.yaml", "rate: \u0001"));

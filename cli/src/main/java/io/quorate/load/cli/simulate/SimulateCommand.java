@@ -92,8 +92,8 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Option(
             names = "--export",
-            paramLabel = "FOLDER",
-            description = "Folder for the histories of failing seeds, as JSON lines (seed-NUMBER.jsonl).")
+            paramLabel = "DIR",
+            description = "Directory for the histories of failing seeds, as JSON lines (seed-NUMBER.jsonl).")
     private @Nullable Path export;
 
     @Option(
@@ -205,7 +205,7 @@ public final class SimulateCommand implements Callable<Integer> {
             throw new UsageError(
                     spec,
                     "--export=" + folder + " cannot be used: " + e.getMessage()
-                            + ": choose a writable folder with --export",
+                            + ": choose a writable directory with --export",
                     e);
         }
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         name = "targets",
         description = {
             "Lists everything that --target accepts, with options, defaults, and read guarantees.",
-            "Plugins are jars in the folder 'targets' next to this program, or in --plugin-path. A plugin is loaded"
+            "Plugins are jars in the directory 'targets' next to this program, or in --plugin-path. A plugin is loaded"
                     + " only if --target uses its URL scheme."
         },
         footer = {

@@ -28,9 +28,9 @@ public final class LoadTargetOptions {
 
     @Option(
             names = "--data",
-            paramLabel = "FOLDER",
+            paramLabel = "DIR",
             description =
-                    "With --target=local or inprocess: the nodes store their data in this folder, and the next run"
+                    "With --target=local or inprocess: the nodes store their data in this directory, and the next run"
                             + " finds it there (default: they keep it in memory until the run ends).")
     private @Nullable Path data;
 

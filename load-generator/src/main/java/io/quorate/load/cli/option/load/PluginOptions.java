@@ -22,8 +22,8 @@ public final class PluginOptions {
             split = ",",
             hideParamSyntax = true,
             description =
-                    "Plugins for more kinds of targets: jars, or folders with jars. The program always looks in the"
-                            + " folder 'targets' next to it. 'quorate targets' lists all.")
+                    "Plugins for more kinds of targets: jars, or directories with jars. The program always looks in the"
+                            + " directory 'targets' next to it. 'quorate targets' lists all.")
     private @Nullable List<Path> path;
 
     /** The plugins; a usage error if a path does not exist. */

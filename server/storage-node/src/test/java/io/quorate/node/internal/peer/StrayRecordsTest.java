@@ -24,10 +24,14 @@ class StrayRecordsTest {
     @CsvSource({"2, 1", "1, 2"})
     void shouldSearchAnewWhenTheEpochOrTheFloorHasChanged(final long epoch, final long floor) {
         final NodeConfig config = NodeConfig.of(
-                "node:1", IntStream.rangeClosed(1, 6).mapToObj(i -> NodeDescriptor.of("node:" + i)).toList());
+                "node:1",
+                IntStream.rangeClosed(1, 6)
+                        .mapToObj(i -> NodeDescriptor.of("node:" + i))
+                        .toList());
         final SystemEnv env = new SystemEnv("not started");
         final MemoryEngine engine = new MemoryEngine(env);
-        final StorageNode writer = new StorageNode(NodeConfig.of("node:1", List.of(NodeDescriptor.of("node:1"))), engine, env);
+        final StorageNode writer =
+                new StorageNode(NodeConfig.of("node:1", List.of(NodeDescriptor.of("node:1"))), engine, env);
         final LocalStore store = new LocalStore(
                 config, engine, env, (request, reserve, sink) -> writer.handle(request, new NodeReply(), sink));
         final StrayRecords strays = new StrayRecords(store, () -> 0);
