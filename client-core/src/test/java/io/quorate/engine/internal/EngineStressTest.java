@@ -98,6 +98,10 @@ class EngineStressTest {
         joinAll(callers);
         stop.set(true);
         joinAll(helpers);
+        // It does the work that a caller has left while the timer stopped.
+        joinAll(Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("quorate-after-close"))
+                .toList());
         check();
         rig.assertIdle();
         assertTrue(outcomes.stream()
