@@ -228,7 +228,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     /**
      * Moves the clocks of the nodes and their clients forward, so that a test need not sleep until a TTL ends. The effect is that of a
      * pause of the whole JVM: calls under way may time out, and leases are not renewed meanwhile. A client with an {@link Env} of its own
-     * keeps its time.
+     * falls behind, so all its later calls time out.
      *
      * @param distance how far, in whole milliseconds; not negative, and at most 10,000 days in all
      * @throws IllegalStateException if the cluster has an {@link Env} of its own
