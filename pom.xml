@@ -1151,7 +1151,7 @@
         </property>
       </activation>
       <properties>
-        <excludedGroups>timed,loops,idle,exhaustive</excludedGroups>
+        <excludedGroups>timed,loops,peaks,idle,exhaustive</excludedGroups>
         <test.forks>2</test.forks>
         <large.module.forks>3</large.module.forks>
       </properties>

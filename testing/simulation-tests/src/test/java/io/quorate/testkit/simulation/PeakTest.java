@@ -44,7 +44,7 @@ final class PeakTest {
         return all;
     }
 
-    @Tag("full")
+    @Tag("peaks")
     @ParameterizedTest
     @MethodSource("peaks")
     void shouldServeItsCapacityWhenTheLoadIsHigher(final Peak peak) {
