@@ -19,12 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoundWindow implements AdaptiveLimit.Load {
     private static final int PHASES_PER_ROUND = 2;
+    private static final int ACCEPTS_IN_MEAN = 16;
 
     final AdaptiveLimit limit;
     private final PhaseStart phases;
     private final BooleanSupplier hasWaiters;
     private int underWay;
     private long endedCount;
+
+    /** A moving mean. The size of a call's own accept is unknown until its function has run. */
+    private long meanAcceptBytes;
 
     RoundWindow(
             final AdaptiveLimit.Settings settings,
@@ -70,6 +74,9 @@ final class RoundWindow implements AdaptiveLimit.Load {
     boolean enter(final byte[] key, final Phase phase) {
         final boolean counts = !ReplicaRequest.mayBeHeld(phase.kind())
                 && !(limit.isControlled() && phases.outlookOf(key).givesUpPermit(limit));
+        if (phase.kind() == ReplicaRequest.ACCEPT) {
+            meanAcceptBytes += (lengthOf(phase.state()) - meanAcceptBytes) / ACCEPTS_IN_MEAN;
+        }
         underWay += counts ? 1 : 0;
         return counts;
     }
@@ -91,7 +98,8 @@ final class RoundWindow implements AdaptiveLimit.Load {
 
     /** The time that the accept after this answer needs; 0 without an overload, or if none follows. */
     long acceptNsAfter(final PhaseResult.Answered answer, final Flight flight) {
-        return answer.kind() == ReplicaRequest.PREPARE && answer.isWon()
+        // With small values, the prepare is half of the cost, so giving up after it wastes too much capacity.
+        return answer.kind() == ReplicaRequest.PREPARE && answer.isWon() && meanAcceptBytes > Flight.LARGE_BYTES
                 ? limit.nextPhaseNs(flight, answer.clocks().answeredNs())
                 : 0;
     }

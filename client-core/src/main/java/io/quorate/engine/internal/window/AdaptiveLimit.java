@@ -76,7 +76,6 @@ public final class AdaptiveLimit {
     private @Nullable DelayControl control;
     private long risenNs;
     private long dipNs;
-    private volatile long largeValueNs;
     private long endedNs;
     private long answeredNs;
     private volatile long lateAnswerNs;
@@ -99,7 +98,6 @@ public final class AdaptiveLimit {
         this.lateAnswerNs = nowNs - SILENT_TIMEOUTS * settings.timeoutNs();
         this.risenNs = nowNs - settings.timeoutNs();
         this.dipNs = risenNs;
-        this.largeValueNs = lateAnswerNs;
         this.bound = new Bound(promptNs, nowNs);
         this.answeredNs = nowNs;
         this.promptAnswerNs = nowNs;
@@ -160,9 +158,7 @@ public final class AdaptiveLimit {
      * would lose its share.
      */
     public long nextPhaseNs(final Flight flight, final long nowNs) {
-        // With small values, the first phase is half of the cost, so giving up after it wastes too much capacity.
-        final boolean hasLargeValues = nowNs - largeValueNs < SILENT_TIMEOUTS * settings.timeoutNs();
-        if (!isControlled() || !hasLargeValues || flight.delayNs(nowNs) <= promptNs) {
+        if (!isControlled() || flight.delayNs(nowNs) <= promptNs) {
             return 0;
         }
         final long delayNs = Math.max(flight.delayNs(nowNs), answerDelayNs);
@@ -228,9 +224,6 @@ public final class AdaptiveLimit {
         if (end == End.ANSWERED) {
             answeredNs = nowNs;
             answerDelayNs = delayNs;
-            if (isLarge(flight)) {
-                largeValueNs = nowNs;
-            }
             if (delayNs > promptNs) {
                 lateAnswerNs = nowNs;
             }
@@ -300,13 +293,9 @@ public final class AdaptiveLimit {
      */
     private boolean hasStandingQueue(final Flight flight, final long nowNs) {
         return phases > 1
-                && isLarge(flight)
+                && flight.isLarge()
                 && nowNs - promptAnswerNs > settings.timeoutNs()
                 && nowNs - dipNs < settings.timeoutNs() / 2;
-    }
-
-    private boolean isLarge(final Flight flight) {
-        return flight.transferNs() > promptNs / CHECKS_PER_PROMPT;
     }
 
     private void beginControl(final long delayNs, final long nowNs) {

@@ -2,6 +2,9 @@ package io.quorate.engine.internal.window;
 
 /** What an {@link AdaptiveLimit} needs to know of an operation that was sent. Its sender reuses it. */
 public final class Flight {
+    /** Above this size, a value costs the nodes far more than the request that carries it. */
+    public static final int LARGE_BYTES = 16_000;
+
     private static final long SLOW_LINK_NS_PER_BYTE = 1_000;
 
     private long sentNs;
@@ -40,12 +43,11 @@ public final class Flight {
 
     /** Its delay without what the transfer of its values may have taken. */
     long distanceNs(final long nowNs) {
-        return Math.max(0, delayNs(nowNs) - transferNs());
+        return Math.max(0, delayNs(nowNs) - bytes * SLOW_LINK_NS_PER_BYTE);
     }
 
-    /** What its values take on a slow link. */
-    long transferNs() {
-        return bytes * SLOW_LINK_NS_PER_BYTE;
+    boolean isLarge() {
+        return bytes > LARGE_BYTES;
     }
 
     /** Some keys of a chunk report their own ends. */

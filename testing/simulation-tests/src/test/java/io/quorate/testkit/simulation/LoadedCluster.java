@@ -55,6 +55,7 @@ final class LoadedCluster {
     byte[] value = new byte[16];
     long timeoutNs = Crowd.TIMEOUT_NS;
     int tries = 1;
+    boolean hasRareLargeValues;
 
     private final List<Calls> calls = new ArrayList<>();
     private final SeededRandom random;
@@ -195,9 +196,13 @@ final class LoadedCluster {
             case GET -> plain(client, OperationKind.GET, key(random.below(readKeys)), new byte[0]);
             case PUT -> plain(client, OperationKind.PUT, key(keyCount++), value);
             case SET -> change(client, Changes.set(value, Ttl.of(300_000)));
-            case UPDATE -> change(client, Changes.update(old -> value, Ttl.NONE, written -> null));
+            case UPDATE -> change(client, Changes.update(old -> updatedValue(), Ttl.NONE, written -> null));
             case BATCH -> batch(client, BATCH_KEYS);
         };
+    }
+
+    private byte[] updatedValue() {
+        return hasRareLargeValues && random.below(10) == 0 ? new byte[20_000] : value;
     }
 
     static byte[] key(final int number) {

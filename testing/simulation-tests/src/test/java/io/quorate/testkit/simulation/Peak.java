@@ -37,6 +37,7 @@ record Peak(int clients, double factor, Job job, Values values, Twist twist) {
         RETRIES,
         FIVE_NODES,
         DISTANCE,
+        RARE_LARGE_VALUE,
         FIXED_WINDOW
     }
 
@@ -121,6 +122,7 @@ record Peak(int clients, double factor, Job job, Values values, Twist twist) {
             load.value = new byte[(int) (Crowd.TIMEOUT_NS / 4 * 9 / 10 / BYTE_NS / clients / keys())];
             load.preload();
         }
+        load.hasRareLargeValues = twist == Twist.RARE_LARGE_VALUE;
         if (twist == Twist.DEAD_REPLICA) {
             load.cluster.nodes().get(0).lose(3_600 * SECOND);
         }

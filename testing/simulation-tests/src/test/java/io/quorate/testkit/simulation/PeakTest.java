@@ -74,11 +74,18 @@ final class PeakTest {
     /** With eight clients, a queue stays once the first have yielded. With one, its accepts queue behind each other. */
     @Tag("full")
     @ParameterizedTest
-    @CsvSource({"8, NONE, 15", "8, RETRIES, 15", "8, NONE, 11", "1, NONE, 8", "1, DEAD_REPLICA, 6"})
+    @CsvSource({"8, NONE, 15", "8, RETRIES, 15", "8, NONE, 4", "8, NONE, 11", "1, NONE, 8", "1, DEAD_REPLICA, 6"})
     void shouldLeaveFewUpdatesInDoubtWhenTheOverloadIsMild(final int clients, final Twist twist, final long seed) {
         final Peak.Figures figures = new Peak(clients, 1.5, Job.UPDATE, Values.LARGE, twist).run(seed);
 
         assertTrue(figures.hold(), "seed " + seed + ": " + figures);
+    }
+
+    @Test
+    @Tag("full")
+    void shouldServeSmallUpdatesWhenEachClientAlsoStoresARareLargeValue() {
+        final Peak.Figures figures = new Peak(64, 10, Job.UPDATE, Values.SMALL, Twist.RARE_LARGE_VALUE).run();
+        assertTrue(figures.hold(), "seed " + LoadedCluster.SEED + ": " + figures);
     }
 
     @Test
