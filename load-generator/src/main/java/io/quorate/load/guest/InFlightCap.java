@@ -42,7 +42,7 @@ public record InFlightCap(int operations, long roomBytes) {
 
     /** {@return the remark on a load that has reached the cap} */
     public Remark remarkOn(final LoadPlan asked) {
-        return RemarkKind.HELD_BACK.of(
-                "the load was slowed: " + describe(asked) + "; use fewer in flight, or a server with more room");
+        return RemarkKind.HELD_BACK.of("the load was slowed: " + describe(asked) + "; use "
+                + (operations > 1 ? "fewer in flight" : "smaller values") + ", or a server with more room");
     }
 }

@@ -57,6 +57,7 @@ public final class ServerWatch implements AutoCloseable {
     private static final long GAP_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final double MEGABYTE = 1e6;
+    private static final String ONE_OPERATION = "one operation";
 
     /** How a command uses the servers. */
     public enum Use {
@@ -236,13 +237,19 @@ public final class ServerWatch implements AutoCloseable {
         // Such a server, etcd, keeps the values that are overwritten.
         final boolean keepsHistory =
                 ServerState.spaceOf(atStart).stream().anyMatch(server -> server.keyCount() == ServerSpace.UNKNOWN_KEYS);
+        final long longestWrite = Costs.written(workload.valueSizes().max());
         final boolean mayGrow = keepsHistory
                 || !isPreloaded
-                || Costs.written(workload.valueSizes().max()) > roomBytes
+                || longestWrite > roomBytes
+                || (OverwriteGrowth.isPossibleIn(workload) && longestWrite > roomBytes / STEP_SHARE)
                 || workload.replay() != null
                 || workload.mix().hasInserts();
         return isGuarding && mayGrow && workload.mix().writes()
-                ? new WriteCounter(this, keepsHistory ? Integer.MIN_VALUE : workload.keyCount(), check)
+                ? new WriteCounter(
+                        this,
+                        keepsHistory ? Integer.MIN_VALUE : workload.keyCount(),
+                        new OverwriteGrowth(workload),
+                        check)
                 : check;
     }
 
@@ -298,15 +305,23 @@ public final class ServerWatch implements AutoCloseable {
         }
         synchronized (this) {
             look();
-            return fitsOrStops(bytes, fullest());
+            return fitsOrStops(bytes, fullest(), ONE_OPERATION);
         }
     }
 
     /** The same for a measured write, without a look. The last one may have counted the load's own buffers. */
-    boolean admitsAtOnce(final long bytes) {
-        return bytes <= Costs.FREE_BYTES
-                || fullestAtStart == null
-                || (fitsOrStops(bytes, fullestAtStart) && fitsOrStops(bytes - bufferBytes, fullestNow));
+    boolean admitsAtOnce(final int length, final long grownBytes) {
+        final long bytes = Costs.written(length);
+        final Room.Reading first = fullestAtStart;
+        if (bytes <= Costs.FREE_BYTES || first == null) {
+            return true;
+        }
+        final long grown = (long) (grownBytes * first.space().share());
+        // A reply may hold one of the grown values meanwhile.
+        final long withGrowth = bytes + grown + Math.min(grown, length);
+        return fitsOrStops(bytes, first, ONE_OPERATION)
+                && fitsOrStops(withGrowth, first, "the load's long values")
+                && fitsOrStops(bytes - bufferBytes, fullestNow, ONE_OPERATION);
     }
 
     private Room.@Nullable Reading fullest() {
@@ -316,11 +331,11 @@ public final class ServerWatch implements AutoCloseable {
                 .orElse(null);
     }
 
-    private boolean fitsOrStops(final long bytes, final Room.@Nullable Reading server) {
+    private boolean fitsOrStops(final long bytes, final Room.@Nullable Reading server, final String subject) {
         if (server == null || bytes <= server.space().freeBytes() / traffic.generators()) {
             return true;
         }
-        stopForSpace(server, String.format(Locale.ROOT, ", and one operation may need %,.1f MB", bytes / MEGABYTE));
+        stopForSpace(server, String.format(Locale.ROOT, ", and %s may need %,.1f MB", subject, bytes / MEGABYTE));
         return false;
     }
 

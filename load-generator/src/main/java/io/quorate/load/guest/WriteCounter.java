@@ -11,7 +11,8 @@ import java.nio.ByteBuffer;
  *
  * @param firstNewKey writes of keys from this index on take new space
  */
-record WriteCounter(ServerWatch watch, int firstNewKey, OperationCheck check) implements OperationCheck {
+record WriteCounter(ServerWatch watch, int firstNewKey, OverwriteGrowth growth, OperationCheck check)
+        implements OperationCheck {
 
     private static boolean writes(final PlannedOperation operation) {
         final OperationType action = operation.action();
@@ -32,7 +33,9 @@ record WriteCounter(ServerWatch watch, int firstNewKey, OperationCheck check) im
 
     @Override
     public boolean admitsPut(final PlannedOperation operation) {
-        return watch.admitsAtOnce(Costs.written(operation.key().length + operation.valueLength()));
+        return watch.admitsAtOnce(
+                operation.key().length + operation.valueLength(),
+                growth.beforePut(operation.keyIndex(), operation.valueLength()));
     }
 
     @Override

@@ -50,9 +50,7 @@ public record OperationSizes(
             double bytes = 0;
             for (int part = 0; drawn.type() != OperationType.PUT && part < Math.max(1, drawn.parts()); part++) {
                 final int index = (drawn.parts() == 0 ? drawn : drawn.part(part)).keyIndex();
-                bytes += key
-                        + written.getOrDefault(
-                                index, workload.valueLength(Workload.preloadWriteId(index), OperationType.PUT));
+                bytes += key + written.getOrDefault(index, workload.preloadLength(index));
             }
             largest = Math.max(largest, bytes);
             if (drawn.valueLength() > 0) {

@@ -269,6 +269,11 @@ public final class Workload {
         return writes ? valueSizes.of(Draws.bits(mixedSeed, draw, Draws.SIZE)) : 0;
     }
 
+    /** {@return the length of the value that the preload gives a key} */
+    public int preloadLength(final int keyIndex) {
+        return valueLength(preloadWriteId(keyIndex), OperationType.PUT);
+    }
+
     /** Fills in the bytes of key and value, after {@link #outline}. */
     public void fill(final PlannedOperation into) {
         writeKey(prefixes[into.type().ordinal()], into.keyIndex(), into.key());

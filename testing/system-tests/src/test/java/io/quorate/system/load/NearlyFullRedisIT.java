@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random loads on a Redis cache that holds an application's keys. */
@@ -34,19 +35,10 @@ class NearlyFullRedisIT {
         for (long seed = first; seed < first + LOADS; seed++) {
             final SplittableRandom random = new SplittableRandom(seed);
             try (TestRedis redis = TestRedis.start("--maxmemory-policy", "allkeys-lru")) {
-                redis.run(
-                        "EVAL",
-                        "for i = 1, " + FOREIGN_KEYS
-                                + " do redis.call('SET', 'app:' .. i, string.rep('x', 1000)) end return 1",
-                        "0");
                 final String load = loadOf(random) + " --seed=" + seed + " --target=redis://" + redis.address()
                         + "?connections=" + pick(random, "1", "1", "4", "16");
                 final int room = isAmple ? AMPLE_BYTES : 1_500_000 << random.nextInt(5);
-                redis.run(
-                        "CONFIG",
-                        "SET",
-                        "maxmemory",
-                        Long.toString(RedisInfo.parse(redis.run("INFO")).usedBytes() + room));
+                fill(redis, room);
 
                 final Cli.Result result =
                         Cli.run((load + " --warmup=0s --duration=700ms --timeout=30s --progress=off --plugin-path="
@@ -63,6 +55,37 @@ class NearlyFullRedisIT {
             }
         }
         assertTrue(measured > LOADS / 3, "only " + measured + " loads were run");
+    }
+
+    /** With this seed, two long values come in quick succession. */
+    @ParameterizedTest
+    @CsvSource({"4000000, true", "12000000, false"})
+    void shouldLoseNoForeignKeyWhenLongValuesReplaceShortOnes(final int room, final boolean isStopped)
+            throws Exception {
+        try (TestRedis redis = TestRedis.start("--maxmemory-policy", "allkeys-lru")) {
+            fill(redis, room);
+            final Cli.Result result =
+                    Cli.run(("run --keys=200 --closed=32 --ops=10k --seed=3 --warmup=0s --timeout=30s --progress=off"
+                                    + " --value-size=list:1000*999,1000000*1 --target=redis://" + redis.address()
+                                    + " --plugin-path=" + PluginRun.plugin("redis") + " --out=" + temp.resolve("run"))
+                            .split(" ", -1));
+            assertEquals("0", RedisInfo.parse(redis.run("INFO")).field("evicted_keys"), result::toString);
+            assertTrue(
+                    result.out().contains(isStopped ? "stopped before a server was full" : "10,000 of 10,000"),
+                    result::toString);
+        }
+    }
+
+    private static void fill(final TestRedis redis, final int room) throws Exception {
+        redis.run(
+                "EVAL",
+                "for i = 1, " + FOREIGN_KEYS + " do redis.call('SET', 'app:' .. i, string.rep('x', 1000)) end return 1",
+                "0");
+        redis.run(
+                "CONFIG",
+                "SET",
+                "maxmemory",
+                Long.toString(RedisInfo.parse(redis.run("INFO")).usedBytes() + room));
     }
 
     private static String loadOf(final SplittableRandom random) {
