@@ -18,7 +18,13 @@ final class Room {
     private static final long MAX_MARGIN_BYTES = 32 << 20;
 
     /** The server may be down to its margin when the generator has added {@code fullAtBytes} in all. */
-    record Reading(ServerSpace space, long firstFreeBytes, long stepBytes, long fullAtBytes, long atNs) {}
+    record Reading(ServerSpace space, long firstFreeBytes, long stepBytes, long fullAtBytes, long atNs) {
+
+        /** Buffers are freed when the load stops, so they may take half of the margin. */
+        boolean fits(final long addedBytes, final long bufferBytes) {
+            return addedBytes + Math.max(0, bufferBytes - marginOf(firstFreeBytes) / 2) <= fullAtBytes;
+        }
+    }
 
     private final Map<String, Reading> readings = new HashMap<>();
     private final int generators;

@@ -260,10 +260,10 @@ public final class ServerWatch implements AutoCloseable {
             wanted.release();
         }
         if (takesNewSpace) {
-            final long needed = sentBytes.addAndGet(bytes) + bufferBytes;
+            final long sent = sentBytes.addAndGet(bytes);
             final Room.Reading fullest = firstToFill;
             // This write is not held back, so the next one must fit too.
-            if (fullest != null && needed + bytes > fullest.fullAtBytes()) {
+            if (fullest != null && !fullest.fits(sent + bytes, bufferBytes)) {
                 stopForSpace(fullest, ", which the latest requests may need");
             }
         }

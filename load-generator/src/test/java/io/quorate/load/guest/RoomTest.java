@@ -1,12 +1,22 @@
 package io.quorate.load.guest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.target.ServerSpace;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RoomTest {
+    @Test
+    void shouldLetOnlyBuffersIntoTheMarginWhenTheServerFills() {
+        final Room.Reading reading = new Room(1).add(new ServerSpace("a", 1_600, 1, 1), 0, 0);
+        assertTrue(reading.fits(1_500, 50));
+        assertFalse(reading.fits(1_500, 51));
+        assertFalse(reading.fits(1_501, 0));
+    }
+
     @Test
     void shouldCountOnlyTheOthersWhenTheFullestServerIsSilent() {
         final Room room = new Room(1);
