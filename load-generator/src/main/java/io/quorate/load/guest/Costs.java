@@ -1,5 +1,7 @@
 package io.quorate.load.guest;
 
+import org.agrona.BitUtil;
+
 /** The most bytes that a request takes on a server. Lengths are those of key and value together. */
 final class Costs {
 
@@ -9,6 +11,7 @@ final class Costs {
     /** Allocators round sizes up by as much. */
     private static final double ROUNDING = 1.25;
 
+    private static final int SIZES_PER_DOUBLING = 4;
     private static final int BYTES_PER_REQUEST = 32;
     private static final int BYTES_PER_RECORD = 128;
 
@@ -16,6 +19,12 @@ final class Costs {
 
     static long stored(final double length) {
         return (long) (ROUNDING * length) + BYTES_PER_RECORD;
+    }
+
+    /** What jemalloc, the allocator of Redis, takes for a long value. */
+    static int allocated(final int length) {
+        final int withHeader = length + BYTES_PER_REQUEST;
+        return BitUtil.align(withHeader, Integer.highestOneBit(withHeader) / SIZES_PER_DOUBLING);
     }
 
     static long buffered(final double length) {

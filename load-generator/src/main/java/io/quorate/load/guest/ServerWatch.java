@@ -57,7 +57,6 @@ public final class ServerWatch implements AutoCloseable {
     private static final long GAP_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final double MEGABYTE = 1e6;
-    private static final String ONE_OPERATION = "one operation";
 
     /** How a command uses the servers. */
     public enum Use {
@@ -305,23 +304,30 @@ public final class ServerWatch implements AutoCloseable {
         }
         synchronized (this) {
             look();
-            return fitsOrStops(bytes, fullest(), ONE_OPERATION);
+            return fitsOrStops(bytes, fullest());
         }
     }
 
     /** The same for a measured write, without a look. The last one may have counted the load's own buffers. */
-    boolean admitsAtOnce(final int length, final long grownBytes) {
+    boolean admitsAtOnce(final int length, final OverwriteGrowth growth) {
         final long bytes = Costs.written(length);
         final Room.Reading first = fullestAtStart;
         if (bytes <= Costs.FREE_BYTES || first == null) {
             return true;
         }
-        final long grown = (long) (grownBytes * first.space().share());
-        // A reply may hold one of the grown values meanwhile.
-        final long withGrowth = bytes + grown + Math.min(grown, length);
-        return fitsOrStops(bytes, first, ONE_OPERATION)
-                && fitsOrStops(withGrowth, first, "the load's long values")
-                && fitsOrStops(bytes - bufferBytes, fullestNow, ONE_OPERATION);
+        return fitsOrStops(bytes, first)
+                && growthFitsOrStops(growth.neededBytes(length, first.space().share()), first.space())
+                && fitsOrStops(bytes - bufferBytes, fullestNow);
+    }
+
+    private boolean growthFitsOrStops(final long bytes, final ServerSpace first) {
+        final long needed = bytes * traffic.generators();
+        if (needed > first.freeBytes() && problem == null) {
+            stop(RemarkKind.NO_SPACE.format(
+                    "the load was stopped, because its long values may need %,.1f MB, and %s had %,.1f MB free when it began: make it smaller, %s",
+                    needed / MEGABYTE, first.server(), first.freeBytes() / MEGABYTE, adviceOn(first)));
+        }
+        return needed <= first.freeBytes();
     }
 
     private Room.@Nullable Reading fullest() {
@@ -331,11 +337,11 @@ public final class ServerWatch implements AutoCloseable {
                 .orElse(null);
     }
 
-    private boolean fitsOrStops(final long bytes, final Room.@Nullable Reading server, final String subject) {
+    private boolean fitsOrStops(final long bytes, final Room.@Nullable Reading server) {
         if (server == null || bytes <= server.space().freeBytes() / traffic.generators()) {
             return true;
         }
-        stopForSpace(server, String.format(Locale.ROOT, ", and %s may need %,.1f MB", subject, bytes / MEGABYTE));
+        stopForSpace(server, String.format(Locale.ROOT, ", and one operation may need %,.1f MB", bytes / MEGABYTE));
         return false;
     }
 

@@ -27,15 +27,16 @@ record WriteCounter(ServerWatch watch, int firstNewKey, OverwriteGrowth growth, 
     public long begin(final PlannedOperation operation, final long nowNs) {
         if (writes(operation)) {
             watch.onWrite(bytesOf(operation), operation.keyIndex() >= firstNewKey);
+        } else if (operation.action() == OperationType.DELETE) {
+            growth.onWrite(operation.keyIndex(), 0);
         }
         return check.begin(operation, nowNs);
     }
 
     @Override
     public boolean admitsPut(final PlannedOperation operation) {
-        return watch.admitsAtOnce(
-                operation.key().length + operation.valueLength(),
-                growth.beforePut(operation.keyIndex(), operation.valueLength()));
+        growth.onWrite(operation.keyIndex(), operation.valueLength());
+        return watch.admitsAtOnce(operation.key().length + operation.valueLength(), growth);
     }
 
     @Override
