@@ -17,7 +17,7 @@ import java.util.function.IntConsumer;
 public record Rounds(int count, Duration length, Duration maxWarmUp) {
 
     /** The least that a published figure needs. */
-    public static final Rounds PUBLISHED = new Rounds(5, Duration.ofSeconds(3), Duration.ofMinutes(5));
+    public static final Rounds PUBLISHED = new Rounds(5, Duration.ofSeconds(3), Duration.ofMinutes(15));
 
     /** Enough for a {@link Standing} to bear one round that noise has turned. */
     public static final Rounds HEADLINE = new Rounds(9, PUBLISHED.length, PUBLISHED.maxWarmUp);
