@@ -3,6 +3,7 @@ package io.quorate.springtests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
@@ -10,6 +11,7 @@ import io.quorate.cache.QuorateCacheAutoConfiguration;
 import io.quorate.cache.QuorateCacheConfiguration;
 import io.quorate.cache.QuorateCacheManager;
 import io.quorate.cache.QuorateCacheManagerBuilder;
+import io.quorate.error.QuorateException;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.inprocess.EmbeddedNode;
@@ -123,6 +125,24 @@ class CachedMethodsTest {
             TransactionSynchronizationUtils.triggerAfterCommit();
         });
         assertEquals("new", cache.get("k", String.class));
+    }
+
+    @Test
+    void shouldThrowAtTheCommitAndSkipLaterEvictsWhenTheClusterIsDown() {
+        try (EmbeddedCluster down = EmbeddedCluster.start(3);
+                QuorateClient ofDown = down.clientBuilder().connect()) {
+            final Cache failing = QuorateCacheManager.builder(ofDown, context)
+                    .transactionAware()
+                    .build()
+                    .getCache("other");
+            down.nodes().forEach(EmbeddedNode::crash);
+            inTransaction(() -> {
+                failing.evict("k");
+                cache.evict("k");
+                assertThrows(QuorateException.class, TransactionSynchronizationUtils::triggerAfterCommit);
+            });
+        }
+        assertEquals("old", cache.get("k", String.class));
     }
 
     private static void inTransaction(final Runnable work) {
