@@ -250,6 +250,22 @@ final class RateLimiterTest {
     }
 
     @Test
+    void shouldRememberAndResetEveryRefusalWhenManyLimitsShareACounter() {
+        final List<RateLimiter> levels = IntStream.rangeClosed(1, 200)
+                .mapToObj(level -> client.atomic().rateLimiter("calls", 10L * level, HOUR))
+                .toList();
+        assertTrue(levels.get(199).tryAcquire("ada", 2_000).allowed());
+        levels.forEach(level -> assertFalse(level.tryAcquire("ada").allowed()));
+
+        cluster.nodes().forEach(EmbeddedNode::pause);
+        levels.forEach(level -> assertFalse(level.tryAcquire("ada").allowed()));
+        cluster.nodes().forEach(EmbeddedNode::resume);
+
+        limiter.reset("ada");
+        levels.forEach(level -> assertTrue(level.tryAcquire("ada").allowed()));
+    }
+
+    @Test
     void shouldTakeNothingAndSeeAResetAtOnceWhenItPeeks() {
         assertEquals(new RateLimitResult(true, 10, 10, Duration.ZERO, null), limiter.peek("ada"));
         limiter.tryAcquire("ada", 9);

@@ -21,6 +21,9 @@ public final class Allowances {
 
     private static final int SLOTS_PER_KEY = 8;
 
+    /** Different limits on one counter spread over so many groups of slots, which a reset searches. A prime spreads round limits too. */
+    private static final int GROUPS_PER_COUNTER = 127;
+
     /** A longer key is kept as its digest, which has one character more. */
     private static final int LONGEST_KEY = 63;
 
@@ -38,7 +41,7 @@ public final class Allowances {
 
     public Allowance of(final WindowLimit limit, final String key) {
         final String kept = keptFormOf(key);
-        final int first = firstSlotOf(limit, kept);
+        final int first = firstSlotOf(limit, kept, Math.floorMod(limit.permits(), GROUPS_PER_COUNTER));
         final Allowance found = find(first, limit, kept);
         return found == null ? add(first, limit, kept) : found;
     }
@@ -46,9 +49,9 @@ public final class Allowances {
     /** After a reset: makes all limiters of this counter ask the cluster, whatever their limits. */
     public void forget(final WindowLimit limit, final String key) {
         final String kept = keptFormOf(key);
-        final int first = firstSlotOf(limit, kept);
-        for (int slot = first; slot < first + SLOTS_PER_KEY; slot++) {
-            final Allowance held = slots.get(slot);
+        final int first = firstSlotOf(limit, kept, 0);
+        for (int slot = first; slot < first + GROUPS_PER_COUNTER * SLOTS_PER_KEY; slot++) {
+            final Allowance held = slots.get(slot & (CAPACITY - 1));
             if (held != null && held.key.equals(kept) && held.limit.sharesCountersWith(limit)) {
                 held.forget();
             }
@@ -59,10 +62,10 @@ public final class Allowances {
         return key.length() <= LONGEST_KEY ? key : digestOf(key);
     }
 
-    private int firstSlotOf(final WindowLimit limit, final String kept) {
+    private int firstSlotOf(final WindowLimit limit, final String kept, final int group) {
         final int ofCounter =
                 (int) hash.hashCharsToLong(kept) + limit.name().hashCode() + Long.hashCode(limit.windowMs());
-        return (ofCounter * SLOTS_PER_KEY) & (CAPACITY - 1);
+        return ((ofCounter + group) * SLOTS_PER_KEY) & (CAPACITY - 1);
     }
 
     private @Nullable Allowance find(final int first, final WindowLimit limit, final String key) {
