@@ -6,29 +6,42 @@ import java.util.stream.Stream;
 import org.agrona.collections.Int2IntHashMap;
 
 /**
- * How many bytes a load has added by overwriting short values with long ones. A few of those can fill a server between two looks.
+ * What a command adds by overwriting short values with long ones. A few of those can fill a server between two looks.
+ *
+ * <p>There are two estimates, and a value fits if either says so. That since the start knows nothing of expiry. That since the last look
+ * knows nothing of the space that overwrites free.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class OverwriteGrowth {
 
-    private final Workload workload;
-    private final boolean isPossible;
-    private final long buffers;
+    /** Few values do not spread evenly, so a server may get so many beyond its share. */
+    private static final int UNEVEN_VALUES = 2;
 
-    /** Has no entry for a key that has not grown or shrunk since the preload. */
+    private final Workload workload;
+    private final boolean keysExist;
+    private final int generators;
+
+    /** Redis keeps the buffer of a long request for a while, so a later reply adds to it. */
+    private final int replyBuffers;
+
+    /** Has no entry for a key that has not grown or shrunk since the start. */
     private final Int2IntHashMap bytesByKey = new Int2IntHashMap(0);
 
     private long bytes;
+    private long sentBytes;
+    private long acknowledgedBytes;
+    private long seenBytes;
+    private long freeBytes;
 
-    OverwriteGrowth(final Workload workload) {
+    OverwriteGrowth(final Workload workload, final boolean keysExist, final int generators) {
         this.workload = workload;
-        this.isPossible = isPossibleIn(workload);
-        // Redis keeps the buffer of a long request for a while, so a later reply adds to it.
-        this.buffers = Stream.of(OperationType.GET, OperationType.MGET, OperationType.RMW)
+        this.keysExist = keysExist;
+        this.generators = generators;
+        this.replyBuffers = Stream.of(OperationType.GET, OperationType.MGET, OperationType.RMW)
                         .anyMatch(workload.mix()::includes)
-                ? 2
-                : 1;
+                ? 1
+                : 0;
     }
 
     static boolean isPossibleIn(final Workload workload) {
@@ -42,18 +55,37 @@ final class OverwriteGrowth {
     }
 
     /** Notes a put, or a delete with the length 0. */
-    void onWrite(final int keyIndex, final int length) {
-        if (isPossible && keyIndex < workload.keyCount()) {
-            replace(keyIndex, counted(length) - counted(workload.preloadLength(keyIndex)));
+    synchronized void onWrite(final int keyIndex, final int length) {
+        sentBytes += counted(length);
+        if (keyIndex < workload.keyCount()) {
+            final int ofKey = counted(length) - (keysExist ? counted(workload.preloadLength(keyIndex)) : 0);
+            bytes += ofKey - (ofKey == 0 ? bytesByKey.remove(keyIndex) : bytesByKey.put(keyIndex, ofKey));
         }
     }
 
-    private synchronized void replace(final int keyIndex, final int ofKey) {
-        bytes += ofKey - (ofKey == 0 ? bytesByKey.remove(keyIndex) : bytesByKey.put(keyIndex, ofKey));
+    synchronized void onAcknowledged(final int length) {
+        acknowledgedBytes += counted(length);
+    }
+
+    synchronized long acknowledgedBytes() {
+        return acknowledgedBytes;
+    }
+
+    /** Takes the free space of the fullest server, and {@link #acknowledgedBytes} from before the question. */
+    synchronized void onLook(final long acknowledgedBefore, final long free) {
+        seenBytes = acknowledgedBefore;
+        freeBytes = free;
+    }
+
+    /** Whether the last look has left space for all later values, each with a buffer, and for a reply of this length. */
+    synchronized boolean fitsSinceLastLook(final int length) {
+        return 2 * (sentBytes - seenBytes) * generators + (long) replyBuffers * counted(length) <= freeBytes;
     }
 
     /** What a server with this share of the keys needs for the growth, and for the buffers of such a value. It is 0 without growth. */
-    synchronized long neededBytes(final int length, final double share) {
-        return bytes <= 0 ? 0 : (long) (bytes * share) + buffers * counted(length);
+    synchronized long neededSinceStart(final int length, final double share) {
+        final long value = counted(length);
+        final long onServer = Math.min(bytes, (long) (bytes * share) + UNEVEN_VALUES * value);
+        return bytes <= 0 ? 0 : (onServer + (1 + replyBuffers) * value) * generators;
     }
 }

@@ -101,6 +101,10 @@ public final class ServerWatch implements AutoCloseable {
     private volatile Room.@Nullable Reading firstToFill;
     private volatile Room.@Nullable Reading fullestAtStart;
     private volatile Room.@Nullable Reading fullestNow;
+
+    /** Lasts through the warm-up and all loads. Null if no few values can fill a server. */
+    private volatile @Nullable OverwriteGrowth overwrites;
+
     private volatile boolean allowsLargeReads;
     private volatile @Nullable Remark problem;
     private volatile long roomBytes = Long.MAX_VALUE;
@@ -227,8 +231,22 @@ public final class ServerWatch implements AutoCloseable {
         bufferBytes = Math.min(
                 cap.roomBytes() / 2, (long) plan.maxInFlight() * sizes.keysAtOnce() * Costs.buffered(sizes.usual()));
         fullestAtStart = fullest();
+        overwrites =
+                overwritesOf(plan.workload(), isPreloaded || throttle.found().getCount() > 0);
         admits(Math.max(Costs.buffered(sizes.largestRead()), Costs.written(sizes.largestWrite())));
         return cap;
+    }
+
+    private @Nullable OverwriteGrowth overwritesOf(final Workload workload, final boolean keysExist) {
+        final Room.Reading first = fullestAtStart;
+        if (first == null
+                || !OverwriteGrowth.isPossibleIn(workload)
+                || Costs.written(workload.valueSizes().max()) <= roomBytes / STEP_SHARE) {
+            return null;
+        }
+        final OverwriteGrowth growth = new OverwriteGrowth(workload, keysExist, traffic.generators());
+        growth.onLook(0, first.space().freeBytes());
+        return growth;
     }
 
     /** {@return the same check, which also counts the writes of a load that may grow} */
@@ -240,15 +258,11 @@ public final class ServerWatch implements AutoCloseable {
         final boolean mayGrow = keepsHistory
                 || !isPreloaded
                 || longestWrite > roomBytes
-                || (OverwriteGrowth.isPossibleIn(workload) && longestWrite > roomBytes / STEP_SHARE)
+                || overwrites != null
                 || workload.replay() != null
                 || workload.mix().hasInserts();
         return isGuarding && mayGrow && workload.mix().writes()
-                ? new WriteCounter(
-                        this,
-                        keepsHistory ? Integer.MIN_VALUE : workload.keyCount(),
-                        new OverwriteGrowth(workload),
-                        check)
+                ? new WriteCounter(this, keepsHistory ? Integer.MIN_VALUE : workload.keyCount(), overwrites, check)
                 : check;
     }
 
@@ -309,19 +323,23 @@ public final class ServerWatch implements AutoCloseable {
     }
 
     /** The same for a measured write, without a look. The last one may have counted the load's own buffers. */
-    boolean admitsAtOnce(final int length, final OverwriteGrowth growth) {
+    boolean admitsAtOnce(final int length) {
         final long bytes = Costs.written(length);
         final Room.Reading first = fullestAtStart;
         if (bytes <= Costs.FREE_BYTES || first == null) {
             return true;
         }
         return fitsOrStops(bytes, first)
-                && growthFitsOrStops(growth.neededBytes(length, first.space().share()), first.space())
+                && growthFitsOrStops(length, first.space())
                 && fitsOrStops(bytes - bufferBytes, fullestNow);
     }
 
-    private boolean growthFitsOrStops(final long bytes, final ServerSpace first) {
-        final long needed = bytes * traffic.generators();
+    private boolean growthFitsOrStops(final int length, final ServerSpace first) {
+        final OverwriteGrowth growth = overwrites;
+        if (growth == null || growth.fitsSinceLastLook(length)) {
+            return true;
+        }
+        final long needed = growth.neededSinceStart(length, first.share());
         if (needed > first.freeBytes() && problem == null) {
             stop(RemarkKind.NO_SPACE.format(
                     "the load was stopped, because its long values may need %,.1f MB, and %s had %,.1f MB free when it began: make it smaller, %s",
@@ -447,7 +465,7 @@ public final class ServerWatch implements AutoCloseable {
         }
     }
 
-    private synchronized void look() {
+    synchronized void look() {
         if (isClosed) {
             return;
         }
@@ -459,7 +477,13 @@ public final class ServerWatch implements AutoCloseable {
         while (!marks.isEmpty() && nowNs - marks.element().atNs() >= delayNs) {
             seen = marks.remove().addedBytes();
         }
+        final OverwriteGrowth growth = overwrites;
+        final long acknowledged = growth == null ? 0 : growth.acknowledgedBytes();
         judge(read(), seen);
+        final Room.Reading fullest = fullestNow;
+        if (growth != null && fullest != null && fullest.atNs() - nowNs >= 0) {
+            growth.onLook(acknowledged, fullest.space().freeBytes());
+        }
     }
 
     private synchronized void judge(final List<ServerState> states, final long seen) {

@@ -5,13 +5,15 @@ import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.PlannedOperation;
 import io.quorate.target.Outcome;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the watch what a growing load writes, since it could fill a server between two looks. It never waits.
  *
  * @param firstNewKey writes of keys from this index on take new space
  */
-record WriteCounter(ServerWatch watch, int firstNewKey, OverwriteGrowth growth, OperationCheck check)
+record WriteCounter(
+        ServerWatch watch, int firstNewKey, @Nullable OverwriteGrowth growth, OperationCheck check)
         implements OperationCheck {
 
     private static boolean writes(final PlannedOperation operation) {
@@ -27,7 +29,7 @@ record WriteCounter(ServerWatch watch, int firstNewKey, OverwriteGrowth growth, 
     public long begin(final PlannedOperation operation, final long nowNs) {
         if (writes(operation)) {
             watch.onWrite(bytesOf(operation), operation.keyIndex() >= firstNewKey);
-        } else if (operation.action() == OperationType.DELETE) {
+        } else if (growth != null && operation.type() == OperationType.DELETE) {
             growth.onWrite(operation.keyIndex(), 0);
         }
         return check.begin(operation, nowNs);
@@ -35,14 +37,19 @@ record WriteCounter(ServerWatch watch, int firstNewKey, OverwriteGrowth growth, 
 
     @Override
     public boolean admitsPut(final PlannedOperation operation) {
-        growth.onWrite(operation.keyIndex(), operation.valueLength());
-        return watch.admitsAtOnce(operation.key().length + operation.valueLength(), growth);
+        if (growth != null) {
+            growth.onWrite(operation.keyIndex(), operation.valueLength());
+        }
+        return watch.admitsAtOnce(operation.key().length + operation.valueLength());
     }
 
     @Override
     public void onEnd(final PlannedOperation operation, final long token, final Outcome outcome, final long nowNs) {
         if (writes(operation) && operation.keyIndex() >= firstNewKey) {
             watch.onAdded(bytesOf(operation), outcome.isSuccess());
+        }
+        if (growth != null && operation.action() == OperationType.PUT && outcome.isSuccess()) {
+            growth.onAcknowledged(operation.valueLength());
         }
         check.onEnd(operation, token, outcome, nowNs);
     }

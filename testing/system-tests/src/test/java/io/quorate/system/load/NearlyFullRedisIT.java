@@ -59,13 +59,13 @@ class NearlyFullRedisIT {
 
     /** With this seed, two long values come in quick succession. */
     @ParameterizedTest
-    @CsvSource({"4000000, true", "12000000, false"})
-    void shouldLoseNoForeignKeyWhenLongValuesReplaceShortOnes(final int room, final boolean isStopped)
-            throws Exception {
+    @CsvSource({"4000000, --keys=200, true", "12000000, --keys=200, false", "12000000, --keys=200 --no-preload, false"})
+    void shouldLoseNoForeignKeyWhenLongValuesReplaceShortOnes(
+            final int room, final String options, final boolean isStopped) throws Exception {
         try (TestRedis redis = TestRedis.start("--maxmemory-policy", "allkeys-lru")) {
             fill(redis, room);
-            final Cli.Result result =
-                    Cli.run(("run --keys=200 --closed=32 --ops=10k --seed=3 --warmup=0s --timeout=30s --progress=off"
+            final Cli.Result result = Cli.run(
+                    ("run " + options + " --closed=32 --ops=10k --seed=3 --warmup=0s --timeout=30s --progress=off"
                                     + " --value-size=list:1000*999,1000000*1 --target=redis://" + redis.address()
                                     + " --plugin-path=" + PluginRun.plugin("redis") + " --out=" + temp.resolve("run"))
                             .split(" ", -1));
