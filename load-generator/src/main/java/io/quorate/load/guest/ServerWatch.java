@@ -282,6 +282,13 @@ public final class ServerWatch implements AutoCloseable {
         }
     }
 
+    /** The look that a long value asked for came before its acknowledgement, so the value counts twice until the next. */
+    void onStored(final long bytes) {
+        if (bytes > Math.max(NOISE_BYTES, roomBytes / STEP_SHARE)) {
+            wanted.release();
+        }
+    }
+
     void onAdded(final long bytes, final boolean hasSucceeded) {
         if (hasSucceeded) {
             addedBytes.addAndGet(bytes);

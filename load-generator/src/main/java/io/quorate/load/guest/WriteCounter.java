@@ -50,6 +50,7 @@ record WriteCounter(
         }
         if (growth != null && operation.action() == OperationType.PUT && outcome.isSuccess()) {
             growth.onAcknowledged(operation.valueLength());
+            watch.onStored(bytesOf(operation));
         }
         check.onEnd(operation, token, outcome, nowNs);
     }
