@@ -55,6 +55,15 @@ final class Room {
         return next;
     }
 
+    /** Makes the latest reading of each server its first. Nothing may have been added yet. */
+    void restart() {
+        final List<Reading> last = readings.values().stream()
+                .sorted(Comparator.comparingLong(reading -> reading.atNs() - lastAnswerNs))
+                .toList();
+        readings.clear();
+        last.forEach(reading -> add(reading.space(), 0, reading.atNs()));
+    }
+
     List<String> silent(final long nowNs) {
         return readings.values().stream()
                 .filter(reading -> nowNs - reading.atNs() > LONGEST_SILENCE.toNanos())

@@ -112,6 +112,7 @@ public final class ServerWatch implements AutoCloseable {
     private volatile boolean isClosed;
     private double newBytes;
     private boolean inserts;
+    private boolean isConnecting;
     private long heldBackCount;
     private boolean isUnwatched;
 
@@ -193,6 +194,20 @@ public final class ServerWatch implements AutoCloseable {
     public synchronized void expect(final double bytes, final boolean hasInserts) {
         newBytes = Math.max(0, bytes);
         inserts = hasInserts;
+    }
+
+    /** Further clients connect, within their budget. Until {@link #onConnected}, only harm stops the load. */
+    public synchronized void onConnecting() {
+        isConnecting = true;
+    }
+
+    /** The load's growth counts from here, so that connections are not taken for data. */
+    public synchronized void onConnected() {
+        if (isGuarding) {
+            look();
+            room.restart();
+        }
+        isConnecting = false;
     }
 
     /** {@return whether a server had evicted keys before the first look} */
@@ -537,6 +552,7 @@ public final class ServerWatch implements AutoCloseable {
                 || server.keyCount() == ServerSpace.UNKNOWN_KEYS;
         if (traffic.use() == Use.WRITES
                 && hasGrown
+                && !isConnecting
                 && !evictsAnyway(server)
                 && server.freeBytes() <= Room.marginOf(reading.firstFreeBytes()) + step) {
             stopForSpace(reading, "");

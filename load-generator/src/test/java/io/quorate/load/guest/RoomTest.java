@@ -30,6 +30,15 @@ final class RoomTest {
     }
 
     @Test
+    void shouldLeaveLessToInsertsWhenClientsHaveConnected() {
+        final Room room = new Room(1);
+        room.add(new ServerSpace("a", 16_000, 1, 1), 0, 0);
+        room.add(new ServerSpace("a", 1_600, 1, 1), 0, 1);
+        room.restart();
+        assertEquals(1_500, room.firstToFill(1).fullAtBytes());
+    }
+
+    @Test
     void shouldCountNoWriteTwiceWhenAReadingShowsItEarly() {
         final Room room = new Room(2);
         assertEquals(750, room.add(new ServerSpace("a", 1_600, 1, 1), 0, 0).fullAtBytes());

@@ -221,7 +221,11 @@ public final class LoadSession implements AutoCloseable {
                     .check(workload, isPreloaded, operations, clients.count());
             requireSpace();
         }
-        clients.connectAll(interruption::isRequested);
+        if (clients.count() > 1) {
+            space.onConnecting();
+            clients.connectAll(interruption::isRequested);
+            space.onConnected();
+        }
         final WriteGuard guard =
                 new WriteGuard(space.bound(target), timeoutNs, interruption::isRequested, shard, shards);
         try {

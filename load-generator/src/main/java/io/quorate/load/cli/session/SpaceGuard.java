@@ -5,11 +5,13 @@ import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.workload.ChangedKeys;
 import io.quorate.load.workload.Footprint;
+import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.ServerSpace;
 import io.quorate.target.ServerState;
 import io.quorate.target.Target;
+import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +32,13 @@ public final class SpaceGuard {
     private static final double ROUNDING = 1.125;
 
     /** What Redis 7 takes for a new connection, with its buffers for requests and replies. */
-    private static final int BYTES_PER_CONNECTION = 44 << 10;
+    private static final int BYTES_PER_CONNECTION = 38 << 10;
+
+    /** Redis 7 makes a latency histogram at the first use of each command. A server in use has those of gets and puts. */
+    private static final int BYTES_PER_COMMAND = 24 << 10;
+
+    /** The advised number of clients leaves this much of the space to their requests, and to errors of the estimate. */
+    private static final double SPARE_SHARE = 0.25;
 
     /** New data below this part of the free space hardly lowers the in-flight cap, so it needs no exact estimate. */
     private static final int SMALL_SHARE = 8;
@@ -118,15 +126,23 @@ public final class SpaceGuard {
                 .filter(state -> state.accounting() == ServerState.Accounting.DATA_AND_BUFFERS)
                 .flatMap(state -> Stream.ofNullable(state.space()))
                 .filter(server -> clients > 1 && server.keyCount() != 0 && !watch.isFullCache(server))
-                .forEach(server -> requireRoomForClients(server, Math.max(0, more), clients));
+                .forEach(server -> requireRoomForClients(
+                        server, Math.max(0, more) * server.share() + commandBytes(workload), clients));
+    }
+
+    private static long commandBytes(final Workload workload) {
+        return BYTES_PER_COMMAND
+                * EnumSet.complementOf(EnumSet.of(OperationType.GET, OperationType.PUT)).stream()
+                        .filter(workload.mix()::includes)
+                        .count();
     }
 
     private void requireRoomForClients(final ServerSpace server, final double newBytes, final int clients) {
         final String told = target.facts().getOrDefault("connections", "");
         final long connections = told.matches("[1-9][0-9]{0,8}") ? Long.parseLong(told) : 1;
-        final double left = Math.max(0, server.freeBytes() - newBytes * server.share());
-        final long most = 1 + (long) (left / connections / BYTES_PER_CONNECTION / watch.generators());
-        if (clients > most) {
+        final double left = Math.max(0, server.freeBytes() - newBytes);
+        final double further = left / connections / BYTES_PER_CONNECTION / watch.generators();
+        if (clients - 1 > further) {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     String.format(
@@ -135,7 +151,7 @@ public final class SpaceGuard {
                             clients,
                             server.server(),
                             left / MEGABYTE,
-                            most,
+                            1 + (long) (further * (1 - SPARE_SHARE)),
                             ServerWatch.adviceOn(server)));
         }
     }

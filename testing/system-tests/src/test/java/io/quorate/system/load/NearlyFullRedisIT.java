@@ -8,7 +8,10 @@ import io.quorate.redis.RedisInfo;
 import io.quorate.redis.TestRedis;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +77,38 @@ class NearlyFullRedisIT {
                     result.out().contains(isStopped ? "stopped before a server was full" : "10,000 of 10,000"),
                     result::toString);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"get=1,put=1", "get=1,put=1,delete=1,increment=1"})
+    void shouldRunWhenItHasTheAdvisedNumberOfClients(final String mix) throws Exception {
+        try (TestRedis redis = TestRedis.start("--maxmemory-policy", "allkeys-lru")) {
+            fill(redis, 1_000_000);
+            final Cli.Result refused = runClients(redis, mix, "100");
+            final Matcher advice = Pattern.compile("use at most (\\d+)").matcher(refused.err());
+            assertTrue(advice.find(), refused::toString);
+
+            final Cli.Result result = runClients(redis, mix, advice.group(1));
+            assertTrue(result.out().contains("2,000 of 2,000"), result::toString);
+            assertEquals("0", RedisInfo.parse(redis.run("INFO")).field("evicted_keys"), result::toString);
+        }
+    }
+
+    @Test
+    void shouldRunWhenConnectionsTakeMostOfTheRoom() throws Exception {
+        try (TestRedis redis = TestRedis.start("--maxmemory-policy", "allkeys-lru")) {
+            fill(redis, 1_000_000);
+            final Cli.Result result = runClients(redis, "get=1,put=1", "20");
+            assertTrue(result.out().contains("2,000 of 2,000"), result::toString);
+        }
+    }
+
+    private Cli.Result runClients(final TestRedis redis, final String mix, final String clients) throws Exception {
+        return Cli.run(("run --keys=100 --ops=2k --warmup=0s --timeout=30s --progress=off --mix=" + mix + " --clients="
+                        + clients
+                        + " --closed=" + clients + " --target=redis://" + redis.address() + " --plugin-path="
+                        + PluginRun.plugin("redis") + " --out=" + temp.resolve(clients))
+                .split(" ", -1));
     }
 
     private static void fill(final TestRedis redis, final int room) throws Exception {
