@@ -22,7 +22,9 @@ final class OverwriteGrowth {
     private final boolean keysExist;
     private final int generators;
 
-    /** Redis keeps the buffer of a long request for a while, so a later reply adds to it. */
+    /** Those that send. Redis keeps the buffer of a long request on each for a while, so a later reply adds to them. */
+    private final long connections;
+
     private final int replyBuffers;
 
     /** Has no entry for a key that has not grown or shrunk since the start. */
@@ -34,9 +36,10 @@ final class OverwriteGrowth {
     private long seenBytes;
     private long freeBytes;
 
-    OverwriteGrowth(final Workload workload, final boolean keysExist, final int generators) {
+    OverwriteGrowth(final Workload workload, final boolean keysExist, final long connections, final int generators) {
         this.workload = workload;
         this.keysExist = keysExist;
+        this.connections = connections;
         this.generators = generators;
         this.replyBuffers = Stream.of(OperationType.GET, OperationType.MGET, OperationType.RMW)
                         .anyMatch(workload.mix()::includes)
@@ -82,10 +85,10 @@ final class OverwriteGrowth {
         return 2 * (sentBytes - seenBytes) * generators + (long) replyBuffers * counted(length) <= freeBytes;
     }
 
-    /** What a server with this share of the keys needs for the growth, and for the buffers of such a value. It is 0 without growth. */
+    /** What a server with this share of the keys needs for the growth, and for the buffers of such a value. Without growth, the cap covers one connection. */
     synchronized long neededSinceStart(final int length, final double share) {
         final long value = counted(length);
         final long onServer = Math.min(bytes, (long) (bytes * share) + UNEVEN_VALUES * value);
-        return bytes <= 0 ? 0 : (onServer + (1 + replyBuffers) * value) * generators;
+        return bytes <= 0 && connections == 1 ? 0 : (onServer + (connections + replyBuffers) * value) * generators;
     }
 }

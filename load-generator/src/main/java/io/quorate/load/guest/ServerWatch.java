@@ -231,7 +231,8 @@ public final class ServerWatch implements AutoCloseable {
     }
 
     /** Sets the cap, once the clients are connected and the keys written. There is a {@link #problem} if not even one operation fits. */
-    public synchronized InFlightCap capOf(final LoadPlan plan, final boolean isPreloaded) {
+    public synchronized InFlightCap capOf(
+            final LoadPlan plan, final boolean isPreloaded, final int connectionsPerClient) {
         if (!isGuarding) {
             return InFlightCap.NONE;
         }
@@ -246,20 +247,23 @@ public final class ServerWatch implements AutoCloseable {
         bufferBytes = Math.min(
                 cap.roomBytes() / 2, (long) plan.maxInFlight() * sizes.keysAtOnce() * Costs.buffered(sizes.usual()));
         fullestAtStart = fullest();
-        overwrites =
-                overwritesOf(plan.workload(), isPreloaded || throttle.found().getCount() > 0);
+        overwrites = overwritesOf(
+                plan.workload(),
+                isPreloaded || throttle.found().getCount() > 0,
+                (long) Math.min(plan.clients(), cap.operations()) * connectionsPerClient);
         admits(Math.max(Costs.buffered(sizes.largestRead()), Costs.written(sizes.largestWrite())));
         return cap;
     }
 
-    private @Nullable OverwriteGrowth overwritesOf(final Workload workload, final boolean keysExist) {
+    private @Nullable OverwriteGrowth overwritesOf(
+            final Workload workload, final boolean keysExist, final long connections) {
         final Room.Reading first = fullestAtStart;
         if (first == null
                 || !OverwriteGrowth.isPossibleIn(workload)
-                || Costs.written(workload.valueSizes().max()) <= roomBytes / STEP_SHARE) {
+                || connections * Costs.written(workload.valueSizes().max()) <= roomBytes / STEP_SHARE) {
             return null;
         }
-        final OverwriteGrowth growth = new OverwriteGrowth(workload, keysExist, traffic.generators());
+        final OverwriteGrowth growth = new OverwriteGrowth(workload, keysExist, connections, traffic.generators());
         growth.onLook(0, first.space().freeBytes());
         return growth;
     }
@@ -364,7 +368,7 @@ public final class ServerWatch implements AutoCloseable {
         final long needed = growth.neededSinceStart(length, first.share());
         if (needed > first.freeBytes() && problem == null) {
             stop(RemarkKind.NO_SPACE.format(
-                    "the load was stopped, because its long values may need %,.1f MB, and %s had %,.1f MB free when it began: make it smaller, %s",
+                    "the load was stopped, because its long values may need %,.1f MB, and %s had %,.1f MB free when it began: use shorter values or fewer clients, %s",
                     needed / MEGABYTE, first.server(), first.freeBytes() / MEGABYTE, adviceOn(first)));
         }
         return needed <= first.freeBytes();

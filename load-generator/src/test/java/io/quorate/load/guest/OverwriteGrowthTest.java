@@ -44,6 +44,7 @@ final class OverwriteGrowthTest {
     private ServerWatch watch;
     private OperationCheck check;
     private long index;
+    private int connections = 1;
 
     @AfterEach
     void close() {
@@ -106,6 +107,14 @@ final class OverwriteGrowthTest {
         assertFalse(putsLong(1));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 9", "8, 5"})
+    void shouldAdmitFewerWhenEachConnectionKeepsABuffer(final int count, final int admitted) {
+        connections = count;
+        start(12_000_000, 1, 1, true);
+        assertEquals(admitted, IntStream.range(0, 20).takeWhile(this::putsLong).count());
+    }
+
     private void start(final long free, final double share, final int generators, final boolean isPreloaded) {
         watch = ServerWatch.start(
                 new Server(new ServerSpace("redis", free, 1, share)),
@@ -116,7 +125,8 @@ final class OverwriteGrowthTest {
                 LoadPlan.builder(workload, Schedule.poisson(1, 100))
                         .durationNs(1_000_000_000)
                         .build(),
-                isPreloaded);
+                isPreloaded,
+                connections);
         check = watch.counting(OperationCheck.NONE, workload, isPreloaded);
     }
 

@@ -130,6 +130,12 @@ public final class SpaceGuard {
                         server, Math.max(0, more) * server.share() + commandBytes(workload), clients));
     }
 
+    /** How many connections a client has to each server. */
+    static int connectionsOf(final Target client) {
+        final String told = client.facts().getOrDefault("connections", "");
+        return told.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(told) : 1;
+    }
+
     private static long commandBytes(final Workload workload) {
         return BYTES_PER_COMMAND
                 * EnumSet.complementOf(EnumSet.of(OperationType.GET, OperationType.PUT)).stream()
@@ -138,10 +144,8 @@ public final class SpaceGuard {
     }
 
     private void requireRoomForClients(final ServerSpace server, final double newBytes, final int clients) {
-        final String told = target.facts().getOrDefault("connections", "");
-        final long connections = told.matches("[1-9][0-9]{0,8}") ? Long.parseLong(told) : 1;
         final double left = Math.max(0, server.freeBytes() - newBytes);
-        final double further = left / connections / BYTES_PER_CONNECTION / watch.generators();
+        final double further = left / connectionsOf(target) / BYTES_PER_CONNECTION / watch.generators();
         if (clients - 1 > further) {
             throw new CommandFailure(
                     ExitCode.USAGE,

@@ -79,6 +79,21 @@ class NearlyFullRedisIT {
         }
     }
 
+    @Test
+    void shouldLoseNoForeignKeyWhenManyClientsSendLongValues() throws Exception {
+        try (TestRedis redis = TestRedis.start("--maxmemory-policy", "allkeys-lru")) {
+            fill(redis, 30_000_000);
+            final Cli.Result result =
+                    Cli.run(("run --keys=1000 --clients=32 --duration=3s --rate=2k --mix=get=1,put=1 --seed=3"
+                                    + " --warmup=0s --timeout=30s --progress=off --value-size=list:1000*99,1000000*1 --target=redis://"
+                                    + redis.address() + " --plugin-path=" + PluginRun.plugin("redis") + " --out="
+                                    + temp.resolve("run"))
+                            .split(" ", -1));
+            assertTrue(result.out().contains("result:"), result::toString);
+            assertEquals("0", RedisInfo.parse(redis.run("INFO")).field("evicted_keys"), result::toString);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"get=1,put=1", "get=1,put=1,delete=1,increment=1"})
     void shouldRunWhenItHasTheAdvisedNumberOfClients(final String mix) throws Exception {
