@@ -22,6 +22,9 @@ final class AsyncCall {
     private final CacheThreads threads;
     private final Map<String, OpenMisses.FutureMiss> misses = new ConcurrentHashMap<>();
     private volatile CompletableFuture<?> lastMove = NO_MOVE;
+    private volatile @Nullable CompletableFuture<?> ofCaller;
+    private volatile boolean isLate;
+    private volatile boolean hasRead;
 
     AsyncCall(final CacheThreads threads) {
         this.threads = threads;
@@ -66,7 +69,7 @@ final class AsyncCall {
                         !move.call().equals(call));
     }
 
-    /** Passes one sequence of signals from the method to Spring, in threads.order(). They move only off an event loop, since they lose their thread-locals. */
+    /** Passes one sequence of signals from the method to Spring, in order. They move only off an event loop, since they lose their thread-locals. */
     final class Results implements Executor {
         private final UnaryOperator<Runnable> beforeMove;
         private volatile CompletableFuture<?> last = NO_MOVE;
@@ -77,6 +80,8 @@ final class AsyncCall {
 
         @Override
         public void execute(final Runnable signal) {
+            final CompletableFuture<?> returned = ofCaller;
+            isLate = returned != null && returned.isDone();
             final CompletableFuture<?> previous = last;
             if (previous.isDone() && !threads.isOnEventLoop()) {
                 runIn(AsyncCall.this, signal);
@@ -106,6 +111,23 @@ final class AsyncCall {
     /** Runs a cancellation once Spring has the results that are on their way, or it would skip their writes. */
     void afterMoves(final Runnable cancel) {
         final var unused = lastMove.thenRun(() -> runIn(this, cancel));
+    }
+
+    void onReturn(final CompletableFuture<?> future) {
+        ofCaller = future;
+    }
+
+    static void onRead() {
+        final AsyncCall call = current();
+        if (call != null) {
+            call.hasRead = true;
+        }
+    }
+
+    /** Whether the current call is no load, and its future was cancelled or had timed out before the method's result came. */
+    static boolean isAbandonedWrite() {
+        final AsyncCall call = current();
+        return call != null && call.isLate && !call.hasRead;
     }
 
     void addMiss(final String name, final OpenMisses.FutureMiss miss) {

@@ -60,16 +60,17 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
         final Object result = AsyncCall.callIn(call, () -> caching.invoke(new Invocation(method, call)));
         if (result instanceof CompletableFuture<?> stage) {
             // A minimal stage refuses isDone.
-            return stage.toCompletableFuture().isDone() ? stage : forCaller(stage);
+            return stage.toCompletableFuture().isDone() ? stage : forCaller(stage, call);
         }
         return CacheThreads.HAS_REACTOR ? ReactorResults.forCaller(result, call) : result;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the stage only passes an end on
-    private static <T> CompletableFuture<T> forCaller(final CompletableFuture<T> ofSpring) {
+    private static <T> CompletableFuture<T> forCaller(final CompletableFuture<T> ofSpring, final AsyncCall call) {
         // To cancel a stage of Spring's would skip its write.
         final CompletableFuture<T> result =
                 ofSpring instanceof Relay<T> ? new Relay<>(ofSpring) : new CompletableFuture<>();
+        call.onReturn(result);
         ofSpring.whenComplete((value, error) -> AsyncCall.runIn(null, () -> end(result, value, error)));
         return result;
     }

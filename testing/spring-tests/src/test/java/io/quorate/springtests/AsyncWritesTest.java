@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,33 @@ class AsyncWritesTest {
         }
         context.getBean(CacheInterceptor.class).setErrorHandler(new LoggingCacheErrorHandler());
         writes.forEach(action -> assertEquals("new", write(style, action).join()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PUT", "EVICT"})
+    void shouldLeaveNoLateResultWhenItsCallerHasTimedOutAndWrittenSince(final Action later) {
+        final CompletableFuture<String> slow = new CompletableFuture<>();
+        Style.FUTURE
+                .call(quotes, Action.PUT, "k", () -> slow)
+                .completeOnTimeout("fallback", 0, TimeUnit.SECONDS)
+                .join();
+        write(Style.FUTURE, later).join();
+
+        slow.complete("old");
+
+        assertNull(other.get("k"));
+    }
+
+    @Test
+    void shouldCacheASlowLoadWhenItsCallerHasTimedOut() {
+        final CompletableFuture<String> slow = new CompletableFuture<>();
+        miss(Style.FUTURE, slow)
+                .completeOnTimeout("fallback", 0, TimeUnit.SECONDS)
+                .join();
+
+        answerOnEventLoop(slow, "loaded");
+
+        Poll.until("it is cached", () -> "loaded".equals(other.get("k", String.class)));
     }
 
     @Test
