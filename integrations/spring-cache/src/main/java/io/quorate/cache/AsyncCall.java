@@ -22,9 +22,7 @@ final class AsyncCall {
     private final CacheThreads threads;
     private final Map<String, OpenMisses.FutureMiss> misses = new ConcurrentHashMap<>();
     private volatile CompletableFuture<?> lastMove = NO_MOVE;
-    private volatile @Nullable CompletableFuture<?> ofCaller;
-    private volatile boolean isLate;
-    private volatile boolean hasRead;
+    private volatile Runnable beforeResult = () -> {};
 
     AsyncCall(final CacheThreads threads) {
         this.threads = threads;
@@ -80,8 +78,7 @@ final class AsyncCall {
 
         @Override
         public void execute(final Runnable signal) {
-            final CompletableFuture<?> returned = ofCaller;
-            isLate = returned != null && returned.isDone();
+            beforeResult.run();
             final CompletableFuture<?> previous = last;
             if (previous.isDone() && !threads.isOnEventLoop()) {
                 runIn(AsyncCall.this, signal);
@@ -113,21 +110,9 @@ final class AsyncCall {
         final var unused = lastMove.thenRun(() -> runIn(this, cancel));
     }
 
-    void onReturn(final CompletableFuture<?> future) {
-        ofCaller = future;
-    }
-
-    static void onRead() {
-        final AsyncCall call = current();
-        if (call != null) {
-            call.hasRead = true;
-        }
-    }
-
-    /** Whether the current call is no load, and its future was cancelled or had timed out before the method's result came. */
-    static boolean isAbandonedWrite() {
-        final AsyncCall call = current();
-        return call != null && call.isLate && !call.hasRead;
+    /** The action runs when the method's result arrives, before it moves. */
+    void beforeResult(final Runnable action) {
+        beforeResult = action;
     }
 
     void addMiss(final String name, final OpenMisses.FutureMiss miss) {

@@ -2,6 +2,7 @@ package io.quorate.cache;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -10,9 +11,12 @@ import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvisor;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -60,19 +64,39 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
         final Object result = AsyncCall.callIn(call, () -> caching.invoke(new Invocation(method, call)));
         if (result instanceof CompletableFuture<?> stage) {
             // A minimal stage refuses isDone.
-            return stage.toCompletableFuture().isDone() ? stage : forCaller(stage, call);
+            if (stage.toCompletableFuture().isDone()) {
+                return stage;
+            }
+            final CompletableFuture<?> ofCaller = forCaller(stage);
+            call.beforeResult(() -> {
+                // A caller that has given up may have written since. A late put would replace that; a late evict is
+                // safe.
+                if (ofCaller.isDone() && onlyPuts(caching, method)) {
+                    stage.cancel(false);
+                }
+            });
+            return ofCaller;
         }
         return CacheThreads.HAS_REACTOR ? ReactorResults.forCaller(result, call) : result;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the stage only passes an end on
-    private static <T> CompletableFuture<T> forCaller(final CompletableFuture<T> ofSpring, final AsyncCall call) {
+    private static <T> CompletableFuture<T> forCaller(final CompletableFuture<T> ofSpring) {
         // To cancel a stage of Spring's would skip its write.
         final CompletableFuture<T> result =
                 ofSpring instanceof Relay<T> ? new Relay<>(ofSpring) : new CompletableFuture<>();
-        call.onReturn(result);
         ofSpring.whenComplete((value, error) -> AsyncCall.runIn(null, () -> end(result, value, error)));
         return result;
+    }
+
+    private static boolean onlyPuts(final MethodInterceptor caching, final MethodInvocation method) {
+        return Optional.ofNullable(
+                        caching instanceof CacheAspectSupport aspect ? aspect.getCacheOperationSource() : null)
+                .map(source -> source.getCacheOperations(
+                        method.getMethod(),
+                        AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(method.getThis()))))
+                .map(operations -> operations.stream().allMatch(CachePutOperation.class::isInstance))
+                .orElse(false);
     }
 
     private static boolean isAsync(final Class<?> type) {

@@ -60,7 +60,6 @@ final class Region {
 
     @SuppressWarnings("FutureReturnValueIgnored") // the last stage passes every end on
     CompletableFuture<Optional<Object>> getLater(final Object key) {
-        AsyncCall.onRead();
         final Entries.Address address = entries.addressOf(key);
         final OpenMisses.FutureCall call = new OpenMisses.FutureCall();
         final Consumer<OpenMisses.Reading> onMiss = reading -> misses.addForFuture(address.name(), reading, call);
@@ -116,11 +115,6 @@ final class Region {
 
     void put(final Object key, final @Nullable Object value) {
         final Entries.Address address = entries.addressOf(key);
-        if (AsyncCall.isAbandonedWrite()) {
-            // Its caller may have written since, so either value may be stale.
-            writer.evict(address);
-            return;
-        }
         final Supplier<@Nullable Version> generation = generationAfter(misses.take(address.name()));
         final Entries.Content content;
         try {

@@ -133,6 +133,17 @@ class AsyncWritesTest {
 
         slow.complete("old");
 
+        assertEquals(later == Action.PUT ? "new" : null, other.get("k", String.class));
+    }
+
+    @Test
+    void shouldEvictWhenTheCallerCancelsBeforeTheResult() {
+        final CompletableFuture<String> slow = new CompletableFuture<>();
+        own.put("k", "old");
+        assertTrue(Style.FUTURE.call(quotes, Action.EVICT, "k", () -> slow).cancel(true));
+
+        slow.complete("new");
+
         assertNull(other.get("k"));
     }
 
