@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -64,27 +65,25 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
         final Object result = AsyncCall.callIn(call, () -> caching.invoke(new Invocation(method, call)));
         if (result instanceof CompletableFuture<?> stage) {
             // A minimal stage refuses isDone.
-            if (stage.toCompletableFuture().isDone()) {
-                return stage;
-            }
-            final CompletableFuture<?> ofCaller = forCaller(stage);
-            call.beforeResult(() -> {
-                // A caller that has given up may have written since. A late put would replace that; a late evict is
-                // safe.
-                if (ofCaller.isDone() && onlyPuts(caching, method)) {
-                    stage.cancel(false);
-                }
-            });
-            return ofCaller;
+            return stage.toCompletableFuture().isDone()
+                    ? stage
+                    : forCaller(stage, call, () -> onlyPuts(caching, method));
         }
         return CacheThreads.HAS_REACTOR ? ReactorResults.forCaller(result, call) : result;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the stage only passes an end on
-    private static <T> CompletableFuture<T> forCaller(final CompletableFuture<T> ofSpring) {
+    private static <T> CompletableFuture<T> forCaller(
+            final CompletableFuture<T> ofSpring, final AsyncCall call, final BooleanSupplier onlyPuts) {
         // To cancel a stage of Spring's would skip its write.
         final CompletableFuture<T> result =
                 ofSpring instanceof Relay<T> ? new Relay<>(ofSpring) : new CompletableFuture<>();
+        call.beforeResult(() -> {
+            // A caller that has given up may have written since. A late put would replace that; a late evict is safe.
+            if (result.isDone() && onlyPuts.getAsBoolean()) {
+                ofSpring.cancel(false);
+            }
+        });
         ofSpring.whenComplete((value, error) -> AsyncCall.runIn(null, () -> end(result, value, error)));
         return result;
     }
