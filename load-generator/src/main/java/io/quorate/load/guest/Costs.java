@@ -8,6 +8,9 @@ final class Costs {
     /** What fits into the buffer that a connection has anyway. */
     static final long FREE_BYTES = 16 << 10;
 
+    /** A server's buffers come and go by so much. */
+    static final long NOISE_BYTES = 128 << 10;
+
     /** Allocators round sizes up by as much. */
     private static final double ROUNDING = 1.25;
 

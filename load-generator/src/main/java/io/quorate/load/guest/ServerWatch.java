@@ -4,29 +4,23 @@ import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.target.ForwardingTarget;
 import io.quorate.load.verdict.Remark;
-import io.quorate.load.verdict.RemarkKind;
 import io.quorate.load.workload.Footprint;
 import io.quorate.load.workload.OperationSizes;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.ServerSpace;
 import io.quorate.target.ServerState;
 import io.quorate.target.Target;
-import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -45,18 +39,8 @@ public final class ServerWatch implements AutoCloseable {
     /** The member of a result file with each signal before and after the load. */
     public static final String MEMBER = "serverSignals";
 
-    /** A growing load asks for a look whenever it has written this part of the room. */
-    private static final int STEP_SHARE = 16;
-
-    /** A server's buffers come and go by so much. */
-    private static final long NOISE_BYTES = 128 << 10;
-
-    private static final long FASTEST_BYTES_PER_MS = 2_000_000;
-    private static final long SHORTEST_PAUSE_MS = 50;
-    private static final long LONGEST_PAUSE_MS = 500;
     private static final long GAP_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final double MEGABYTE = 1e6;
 
     /** How a command uses the servers. */
     public enum Use {
@@ -76,8 +60,6 @@ public final class ServerWatch implements AutoCloseable {
         }
     }
 
-    private record Mark(long atNs, long addedBytes) {}
-
     private final Supplier<List<ServerState>> reader;
     private final Traffic traffic;
     private final Consumer<String> warn;
@@ -86,17 +68,10 @@ public final class ServerWatch implements AutoCloseable {
     private final Room room;
     private final Set<String> silent = new TreeSet<>();
     private final Set<String> unguarded = new HashSet<>();
-    private final Queue<Mark> marks = new ArrayDeque<>();
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
-    private final Semaphore wanted = new Semaphore(0);
+    private final LookSchedule schedule = new LookSchedule();
     private final Throttle throttle;
-    private final AtomicLong bytesUntilLook = new AtomicLong();
-
-    /** Of the writes that take new space: those sent that have not failed, those acknowledged, and those that the last look reflects. */
-    private final AtomicLong sentBytes = new AtomicLong();
-
-    private final AtomicLong addedBytes = new AtomicLong();
-    private volatile long seenBytes;
+    private final NewData newData;
     private volatile long bufferBytes;
     private volatile Room.@Nullable Reading firstToFill;
     private volatile Room.@Nullable Reading fullestAtStart;
@@ -136,6 +111,7 @@ public final class ServerWatch implements AutoCloseable {
         }
         this.isGuarding = guards && ServerState.spaceOf(atStart).size() > unguarded.size();
         this.room = new Room(traffic.generators());
+        this.newData = new NewData(counts(ServerState.Accounting.DELAYED_DATA) ? DELAY_NS : 0);
         this.throttle = new Throttle(this, traffic, counts(ServerState.Accounting.DATA_AND_BUFFERS));
     }
 
@@ -217,7 +193,7 @@ public final class ServerWatch implements AutoCloseable {
 
     /** {@return whether a server is a cache that evicts as much without the load} A full one may have evicted a few of the load's keys. */
     private synchronized boolean evictsAnyway(final ServerSpace server) {
-        return hasEvicted(server) && !inserts && newBytes <= (wasFull(server) ? NOISE_BYTES : 0);
+        return hasEvicted(server) && !inserts && newBytes <= (wasFull(server) ? Costs.NOISE_BYTES : 0);
     }
 
     /** {@return whether such a cache has no space to budget} One that has space may have evicted long ago. */
@@ -227,7 +203,7 @@ public final class ServerWatch implements AutoCloseable {
 
     private boolean wasFull(final ServerSpace server) {
         return ServerState.spaceOf(atStart).stream()
-                .anyMatch(first -> first.server().equals(server.server()) && first.freeBytes() <= NOISE_BYTES);
+                .anyMatch(first -> first.server().equals(server.server()) && first.freeBytes() <= Costs.NOISE_BYTES);
     }
 
     /** Sets the cap, once the clients are connected and the keys written. There is a {@link #problem} if not even one operation fits. */
@@ -260,7 +236,7 @@ public final class ServerWatch implements AutoCloseable {
         final Room.Reading first = fullestAtStart;
         if (first == null
                 || !OverwriteGrowth.isPossibleIn(workload)
-                || connections * Costs.written(workload.valueSizes().max()) <= roomBytes / STEP_SHARE) {
+                || connections * Costs.written(workload.valueSizes().max()) <= roomBytes / LookSchedule.STEP_SHARE) {
             return null;
         }
         final OverwriteGrowth growth = new OverwriteGrowth(workload, keysExist, connections, traffic.generators());
@@ -287,33 +263,23 @@ public final class ServerWatch implements AutoCloseable {
 
     /** A load sends a write. Takes no lock, since a look holds that while a server is silent. */
     void onWrite(final long bytes, final boolean takesNewSpace) {
-        final long untilLook = bytesUntilLook.addAndGet(-bytes);
-        if (untilLook < 0 && untilLook + bytes >= 0) {
-            wanted.release();
-        }
+        schedule.onWrite(bytes);
         if (takesNewSpace) {
-            final long sent = sentBytes.addAndGet(bytes);
+            final long sent = newData.onSent(bytes);
             final Room.Reading fullest = firstToFill;
             // This write is not held back, so the next one must fit too.
             if (fullest != null && !fullest.fits(sent + bytes, bufferBytes)) {
-                stopForSpace(fullest, ", which the latest requests may need");
+                stopForSpace(() -> GuardRemarks.noSpaceForRequests(fullest));
             }
         }
     }
 
-    /** The look that a long value asked for came before its acknowledgement, so the value counts twice until the next. */
     void onStored(final long bytes) {
-        if (bytes > Math.max(NOISE_BYTES, roomBytes / STEP_SHARE)) {
-            wanted.release();
-        }
+        schedule.onStored(bytes);
     }
 
     void onAdded(final long bytes, final boolean hasSucceeded) {
-        if (hasSucceeded) {
-            addedBytes.addAndGet(bytes);
-        } else {
-            sentBytes.addAndGet(-bytes);
-        }
+        newData.onEnded(bytes, hasSucceeded);
     }
 
     /** Keeps a preload from outrunning the looks. It goes on after a look, whether or not a server has answered. */
@@ -324,12 +290,12 @@ public final class ServerWatch implements AutoCloseable {
             LockSupport.parkNanos(GAP_NS);
             look();
         }
-        onWrite(bytes, false);
-        sentBytes.addAndGet(bytes);
+        schedule.onWrite(bytes);
+        newData.onSent(bytes);
     }
 
     private boolean isAhead(final long bytes) {
-        final long unseen = sentBytes.get() - seenBytes;
+        final long unseen = newData.unseenBytes();
         return unseen > 0 && unseen + bytes > Costs.allowedIn(roomBytes);
     }
 
@@ -366,10 +332,8 @@ public final class ServerWatch implements AutoCloseable {
             return true;
         }
         final long needed = growth.neededSinceStart(length, first.share());
-        if (needed > first.freeBytes() && problem == null) {
-            stop(RemarkKind.NO_SPACE.format(
-                    "the load was stopped, because its long values may need %,.1f MB, and %s had %,.1f MB free when it began: use shorter values or fewer clients, %s",
-                    needed / MEGABYTE, first.server(), first.freeBytes() / MEGABYTE, adviceOn(first)));
+        if (needed > first.freeBytes()) {
+            stopForSpace(() -> GuardRemarks.noSpaceForLongValues(first, needed));
         }
         return needed <= first.freeBytes();
     }
@@ -385,7 +349,7 @@ public final class ServerWatch implements AutoCloseable {
         if (server == null || bytes <= server.space().freeBytes() / traffic.generators()) {
             return true;
         }
-        stopForSpace(server, String.format(Locale.ROOT, ", and one operation may need %,.1f MB", bytes / MEGABYTE));
+        stopForSpace(() -> GuardRemarks.noSpaceForOperation(server, bytes));
         return false;
     }
 
@@ -408,11 +372,7 @@ public final class ServerWatch implements AutoCloseable {
 
     /** {@return a remark if a preload has had to wait for room} Ask on its thread. */
     public Optional<Remark> heldBack() {
-        return heldBackCount == 0
-                ? Optional.empty()
-                : Optional.of(RemarkKind.HELD_BACK.format(
-                        "the load was slowed: %,d requests waited for room on a server with %,.1f MB free, which counts in their times; use fewer in flight, or a server with more room",
-                        heldBackCount, roomBytes / MEGABYTE));
+        return heldBackCount == 0 ? Optional.empty() : Optional.of(GuardRemarks.heldBack(heldBackCount, roomBytes));
     }
 
     /** Makes {@link #problem} reflect all harm so far. */
@@ -429,11 +389,8 @@ public final class ServerWatch implements AutoCloseable {
         return Stream.of(
                         Stream.ofNullable(problem),
                         log.remarks().stream(),
-                        silent.stream()
-                                .map(server -> RemarkKind.UNWATCHED.format(
-                                        "server %s did not tell how full it is for over %d s, and was not guarded meanwhile",
-                                        server, Room.LONGEST_SILENCE.toSeconds())),
-                        Stream.ofNullable(isUnwatched ? unwatched() : null))
+                        silent.stream().map(GuardRemarks::silent),
+                        Stream.ofNullable(isUnwatched ? GuardRemarks.unwatched() : null))
                 .flatMap(part -> part)
                 .toList();
     }
@@ -445,20 +402,13 @@ public final class ServerWatch implements AutoCloseable {
 
     /** {@return how to go on after a server has had too little room} */
     public static String adviceOn(final ServerSpace server) {
-        return server.keyCount() == ServerSpace.UNKNOWN_KEYS
-                ? "free space by 'quorate clean' and then a compaction and a defragmentation, or add --allow-overflow if the server may become read-only"
-                : "remove the keys of loads with 'quorate clean', or add --allow-overflow if other keys may be lost";
-    }
-
-    private static Remark unwatched() {
-        return RemarkKind.UNWATCHED.of(
-                "the target does not tell how full it is, so nothing stops a load that fills it: watch its memory and disks");
+        return GuardRemarks.adviceOn(server);
     }
 
     private synchronized void noteUnwatched() {
         if (!isUnwatched && traffic.use() != Use.CLEANS_UP) {
             isUnwatched = true;
-            warn.accept(unwatched().text());
+            warn.accept(GuardRemarks.unwatched().text());
         }
     }
 
@@ -474,15 +424,10 @@ public final class ServerWatch implements AutoCloseable {
         }
     }
 
-    /** Each look disturbs the measurement a little, so there are few unless the load grows. */
     private void keepLooking() {
         try {
             while (!isClosed) {
-                if (wanted.tryAcquire(
-                        Math.max(SHORTEST_PAUSE_MS, Math.min(LONGEST_PAUSE_MS, roomBytes / FASTEST_BYTES_PER_MS)),
-                        TimeUnit.MILLISECONDS)) {
-                    wanted.drainPermits();
-                }
+                schedule.awaitNext();
                 look();
                 LockSupport.parkNanos(GAP_NS);
             }
@@ -497,12 +442,7 @@ public final class ServerWatch implements AutoCloseable {
         }
         // Before the question: its answer reflects only what had ended by then.
         final long nowNs = System.nanoTime();
-        marks.add(new Mark(nowNs, addedBytes.get()));
-        final long delayNs = counts(ServerState.Accounting.DELAYED_DATA) ? DELAY_NS : 0;
-        long seen = seenBytes;
-        while (!marks.isEmpty() && nowNs - marks.element().atNs() >= delayNs) {
-            seen = marks.remove().addedBytes();
-        }
+        final long seen = newData.beginLook(nowNs);
         final OverwriteGrowth growth = overwrites;
         final long acknowledged = growth == null ? 0 : growth.acknowledgedBytes();
         judge(read(), seen);
@@ -525,8 +465,8 @@ public final class ServerWatch implements AutoCloseable {
         fullestNow = fullest();
         roomBytes = isGuarding ? room.after(0) : Long.MAX_VALUE;
         // After the room, or a preload could spend the old room again.
-        seenBytes = seen;
-        bytesUntilLook.set(Math.max(NOISE_BYTES, roomBytes / STEP_SHARE));
+        newData.endLook(seen);
+        schedule.onLook(roomBytes);
     }
 
     private boolean isGuarded(final ServerState state) {
@@ -536,9 +476,7 @@ public final class ServerWatch implements AutoCloseable {
     private void noteSignals(final ServerState state) {
         log.add(state).forEach(remark -> warn.accept(remark.text()));
         if (isGuarded(state) && isHarmed(state.server(), evictsAnyway(Objects.requireNonNull(state.space())))) {
-            stop(RemarkKind.HARM.of("the load was stopped, because " + state.server()
-                    + " has lost data or refused writes meanwhile: make it smaller, "
-                    + adviceOn(Objects.requireNonNull(state.space()))));
+            stop(GuardRemarks.harmed(state.server(), Objects.requireNonNull(state.space())));
         }
     }
 
@@ -551,27 +489,22 @@ public final class ServerWatch implements AutoCloseable {
         final ServerSpace server = reading.space();
         // The next step may be as large as the last one, unless that may have been buffers.
         final long step =
-                state.accounting() == ServerState.Accounting.DATA_AND_BUFFERS ? NOISE_BYTES : reading.stepBytes();
-        final boolean hasGrown = reading.firstFreeBytes() - server.freeBytes() > NOISE_BYTES
+                state.accounting() == ServerState.Accounting.DATA_AND_BUFFERS ? Costs.NOISE_BYTES : reading.stepBytes();
+        final boolean hasGrown = reading.firstFreeBytes() - server.freeBytes() > Costs.NOISE_BYTES
                 || server.keyCount() == ServerSpace.UNKNOWN_KEYS;
         if (traffic.use() == Use.WRITES
                 && hasGrown
                 && !isConnecting
                 && !evictsAnyway(server)
                 && server.freeBytes() <= Room.marginOf(reading.firstFreeBytes()) + step) {
-            stopForSpace(reading, "");
+            stopForSpace(() -> GuardRemarks.nearlyFull(reading));
         }
     }
 
-    private void stopForSpace(final Room.Reading reading, final String need) {
+    /** Unlike harm, it replaces no other reason. */
+    private void stopForSpace(final Supplier<Remark> why) {
         if (problem == null) {
-            stop(RemarkKind.NO_SPACE.format(
-                    "the load was stopped, because %s had only %,.1f of %,.1f MB left%s: make it smaller, %s",
-                    reading.space().server(),
-                    reading.space().freeBytes() / MEGABYTE,
-                    reading.firstFreeBytes() / MEGABYTE,
-                    need,
-                    adviceOn(reading.space())));
+            stop(why.get());
         }
     }
 
@@ -585,6 +518,6 @@ public final class ServerWatch implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        wanted.release();
+        schedule.wake();
     }
 }
