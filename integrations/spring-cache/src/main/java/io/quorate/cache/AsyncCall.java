@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class AsyncCall {
     private static final ThreadLocal<@Nullable AsyncCall> CURRENT = new ThreadLocal<>();
     private static final ThreadLocal<@Nullable Move> MOVE = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable AsyncCall> LATE = new ThreadLocal<>();
+    private static final Runnable NO_CHECK = () -> {};
     private static final CompletableFuture<?> NO_MOVE = CompletableFuture.completedFuture(true);
 
     /** A result that has left its event loop. */
@@ -22,7 +24,7 @@ final class AsyncCall {
     private final CacheThreads threads;
     private final Map<String, OpenMisses.FutureMiss> misses = new ConcurrentHashMap<>();
     private volatile CompletableFuture<?> lastMove = NO_MOVE;
-    private volatile Runnable beforeResult = () -> {};
+    private volatile Runnable callerCheck = NO_CHECK;
 
     AsyncCall(final CacheThreads threads) {
         this.threads = threads;
@@ -55,6 +57,23 @@ final class AsyncCall {
         });
     }
 
+    /** Runs a signal that has reached the current call after its subscription was cancelled. */
+    static void runLate(final Runnable signal) {
+        final AsyncCall before = LATE.get();
+        LATE.set(current());
+        try {
+            signal.run();
+        } finally {
+            LATE.set(before);
+        }
+    }
+
+    /** Whether Spring is at work on such a signal. */
+    static boolean isLate() {
+        final AsyncCall call = current();
+        return call != null && call.equals(LATE.get());
+    }
+
     /** Null unless Spring is at work on a result that has come from an event loop. */
     static WriteOrder.@Nullable Ticket currentTicket() {
         final AsyncCall call = current();
@@ -78,7 +97,7 @@ final class AsyncCall {
 
         @Override
         public void execute(final Runnable signal) {
-            beforeResult.run();
+            checkCaller();
             final CompletableFuture<?> previous = last;
             if (previous.isDone() && !threads.isOnEventLoop()) {
                 runIn(AsyncCall.this, signal);
@@ -110,9 +129,18 @@ final class AsyncCall {
         final var unused = lastMove.thenRun(() -> runIn(this, cancel));
     }
 
-    /** The action runs when the method's result arrives, before it moves. */
-    void beforeResult(final Runnable action) {
-        beforeResult = action;
+    /** The check runs before Spring gets the answer of a lookup, and when the method's result arrives, before it moves. */
+    void setCallerCheck(final Runnable check) {
+        callerCheck = check;
+    }
+
+    /** A miss without a put keeps this call reachable, and the check would keep its result. */
+    void clearCallerCheck() {
+        callerCheck = NO_CHECK;
+    }
+
+    void checkCaller() {
+        callerCheck.run();
     }
 
     void addMiss(final String name, final OpenMisses.FutureMiss miss) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -17,7 +16,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvisor;
 import org.springframework.cache.interceptor.CacheAspectSupport;
-import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -67,35 +66,42 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
             // A minimal stage refuses isDone.
             return stage.toCompletableFuture().isDone()
                     ? stage
-                    : forCaller(stage, call, () -> onlyPuts(caching, method));
+                    : forCaller(stage, call, evictsAfterwards(caching, method));
         }
         return CacheThreads.HAS_REACTOR ? ReactorResults.forCaller(result, call) : result;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the stage only passes an end on
     private static <T> CompletableFuture<T> forCaller(
-            final CompletableFuture<T> ofSpring, final AsyncCall call, final BooleanSupplier onlyPuts) {
+            final CompletableFuture<T> ofSpring, final AsyncCall call, final boolean evictsAfterwards) {
         // To cancel a stage of Spring's would skip its write.
         final CompletableFuture<T> result =
                 ofSpring instanceof Relay<T> ? new Relay<>(ofSpring) : new CompletableFuture<>();
-        call.beforeResult(() -> {
-            // A caller that has given up may have written since. A late put would replace that; a late evict is safe.
-            if (result.isDone() && onlyPuts.getAsBoolean()) {
-                ofSpring.cancel(false);
-            }
+        if (!evictsAfterwards) {
+            call.setCallerCheck(() -> {
+                // A caller that has given up needs no load, and a late put could replace what it has written since.
+                if (result.isDone()) {
+                    ofSpring.cancel(false);
+                }
+            });
+        }
+        ofSpring.whenComplete((value, error) -> {
+            call.clearCallerCheck();
+            AsyncCall.runIn(null, () -> end(result, value, error));
         });
-        ofSpring.whenComplete((value, error) -> AsyncCall.runIn(null, () -> end(result, value, error)));
         return result;
     }
 
-    private static boolean onlyPuts(final MethodInterceptor caching, final MethodInvocation method) {
+    private static boolean evictsAfterwards(final MethodInterceptor caching, final MethodInvocation method) {
         return Optional.ofNullable(
                         caching instanceof CacheAspectSupport aspect ? aspect.getCacheOperationSource() : null)
                 .map(source -> source.getCacheOperations(
                         method.getMethod(),
                         AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(method.getThis()))))
-                .map(operations -> operations.stream().allMatch(CachePutOperation.class::isInstance))
-                .orElse(false);
+                .map(operations -> operations.stream()
+                        .anyMatch(operation ->
+                                operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation()))
+                .orElse(true);
     }
 
     private static boolean isAsync(final Class<?> type) {

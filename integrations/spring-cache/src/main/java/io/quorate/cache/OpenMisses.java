@@ -47,6 +47,12 @@ final class OpenMisses {
         /** Only this thread's puts disregard the miss. One from elsewhere may be the end of a load that began before the clear. */
         private volatile long clearedOn = NO_THREAD;
 
+        void checkCaller() {
+            if (annotated != null) {
+                annotated.checkCaller();
+            }
+        }
+
         void continueHere(final Runnable continuations) {
             continuesOn = thisThread();
             try {

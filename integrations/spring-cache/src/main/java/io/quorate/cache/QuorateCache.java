@@ -86,7 +86,10 @@ final class QuorateCache extends AbstractValueAdaptingCache {
 
     @Override
     public void put(final Object key, final @Nullable Object value) {
-        region().put(key, value);
+        // A caller that has cancelled may have written since.
+        if (!AsyncCall.isLate()) {
+            region().put(key, value);
+        }
     }
 
     @Override

@@ -60,6 +60,7 @@ final class ReactorResults {
         private final Executor requests;
         private final Executor cancels;
         private final Executor signals;
+        private volatile boolean isCancelled;
 
         Boundary(
                 final CoreSubscriber<? super Object> actual,
@@ -89,6 +90,7 @@ final class ReactorResults {
 
                         @Override
                         public void cancel() {
+                            isCancelled = true;
                             cancels.execute(subscription::cancel);
                         }
                     }));
@@ -96,18 +98,22 @@ final class ReactorResults {
 
         @Override
         public void onNext(final Object value) {
-            // Also after a cancellation: the subscriber may be another method with an evict.
-            signals.execute(() -> actual.onNext(value));
+            pass(() -> actual.onNext(value));
         }
 
         @Override
         public void onError(final Throwable error) {
-            signals.execute(() -> actual.onError(error));
+            pass(() -> actual.onError(error));
         }
 
         @Override
         public void onComplete() {
-            signals.execute(actual::onComplete);
+            pass(actual::onComplete);
+        }
+
+        /** Also after a cancellation, since an evict may wait for it. */
+        private void pass(final Runnable signal) {
+            signals.execute(isCancelled ? () -> AsyncCall.runLate(signal) : signal);
         }
     }
 }

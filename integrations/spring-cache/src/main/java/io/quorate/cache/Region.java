@@ -71,6 +71,7 @@ final class Region {
                         : entries.getLater(address, executor)
                                 .thenApply(found -> Optional.ofNullable(hitOrMiss(found, onMiss))))
                 .whenComplete((value, error) -> {
+                    call.checkCaller();
                     if (error == null) {
                         call.continueHere(() -> result.complete(value));
                     } else {

@@ -15,6 +15,7 @@ import io.quorate.springtests.Quotes.Style;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.inprocess.EmbeddedNode;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -32,6 +34,7 @@ import org.springframework.cache.interceptor.LoggingCacheErrorHandler;
 import org.springframework.context.ConfigurableApplicationContext;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
@@ -134,6 +137,95 @@ class AsyncWritesTest {
         slow.complete("old");
 
         assertEquals(later == Action.PUT ? "new" : null, other.get("k", String.class));
+    }
+
+    @Test
+    void shouldSkipALatePutWhenTheMethodHasOtherAnnotationsToo() {
+        final CompletableFuture<String> slow = new CompletableFuture<>();
+        assertTrue(quotes.evictThenPut("a", slow).cancel(true));
+        assertTrue(quotes.getOrRefresh("b", true, slow).cancel(true));
+        own.put("a", "new");
+        own.put("b", "new");
+
+        slow.complete("old");
+
+        assertEquals("new", other.get("a", String.class));
+        assertEquals("new", other.get("b", String.class));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"old, true", "old, false", ", true", ", false"})
+    void shouldEvictButNotPutWhenAMonoEmitsAfterItsCancellation(final String value, final boolean isOnEventLoop) {
+        final CompletableFuture<String> slow = new CompletableFuture<>();
+        quotes.putAndEvictList("k", ignoringCancellation(slow)).subscribe().dispose();
+        own.put("k", "new");
+        own.put("list", "old");
+
+        if (isOnEventLoop) {
+            answerOnEventLoop(slow, value);
+        } else {
+            slow.complete(value);
+        }
+
+        Poll.until("it is evicted", () -> other.get("list") == null);
+        assertEquals("new", other.get("k", String.class));
+    }
+
+    @Test
+    void shouldPutWhenAMonoIsSubscribedAgainAfterACancellation() {
+        final CompletableFuture<String> slow = new CompletableFuture<>();
+        final Mono<String> save = quotes.putMono("k", ignoringCancellation(slow));
+        save.subscribe().dispose();
+        final CompletableFuture<String> retry = save.toFuture();
+
+        slow.complete("new");
+
+        assertEquals("new", retry.join());
+        assertEquals("new", other.get("k", String.class));
+    }
+
+    /** Like a {@code map} that is in a blocking call. */
+    private static Mono<String> ignoringCancellation(final CompletableFuture<String> query) {
+        return Mono.fromDirect(subscriber -> {
+            subscriber.onSubscribe(Operators.emptySubscription());
+            final var unused = query.thenAccept(value -> {
+                if (value != null) {
+                    subscriber.onNext(value);
+                }
+                subscriber.onComplete();
+            });
+        });
+    }
+
+    @Test
+    void shouldNotLoadWhenTheCallerCancelsDuringTheLookup() {
+        final AtomicLong loads = new AtomicLong();
+        cluster.nodes().forEach(EmbeddedNode::pause);
+        assertTrue(quotes.getFuture("k", () -> CompletableFuture.completedFuture("load " + loads.incrementAndGet()))
+                .cancel(true));
+        cluster.nodes().forEach(EmbeddedNode::resume);
+
+        // Nothing tells of a load that is skipped, so later ones give it time.
+        for (int key = 0; key < 20; key++) {
+            quotes.getFuture(key, () -> CompletableFuture.completedFuture("later"))
+                    .join();
+        }
+
+        assertEquals(0, loads.get());
+    }
+
+    @Test
+    void shouldReleaseTheResultWhenAMissGetsNoPut() {
+        cluster.nodes().forEach(EmbeddedNode::pause);
+        final CompletableFuture<WeakReference<Object>> result = quotes.getUncached(
+                        "k", CompletableFuture.completedFuture(new Object()))
+                .thenApply(WeakReference::new);
+        cluster.nodes().forEach(EmbeddedNode::resume);
+
+        Poll.until("it is collected", () -> {
+            System.gc();
+            return result.join().get() == null;
+        });
     }
 
     @Test

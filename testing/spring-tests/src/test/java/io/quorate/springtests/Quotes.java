@@ -151,6 +151,30 @@ class Quotes {
         return query;
     }
 
+    @Cacheable(key = "#key", unless = "true")
+    public CompletableFuture<Object> getUncached(final Object key, final CompletableFuture<Object> query) {
+        return query;
+    }
+
+    @CacheEvict(key = "#key", beforeInvocation = true)
+    @CachePut(key = "#key")
+    public CompletableFuture<String> evictThenPut(final Object key, final CompletableFuture<String> query) {
+        return query;
+    }
+
+    @Cacheable(key = "#key", condition = "!#refresh")
+    @CachePut(key = "#key", condition = "#refresh")
+    public CompletableFuture<String> getOrRefresh(
+            final Object key, final boolean refresh, final CompletableFuture<String> query) {
+        return query;
+    }
+
+    @CachePut(key = "#key")
+    @CacheEvict(key = "'list'")
+    public Mono<String> putAndEvictList(final Object key, final Mono<String> query) {
+        return query;
+    }
+
     /** Quorate's manager steps back if the beans have another. */
     static AnnotationConfigApplicationContext start(final Object... beans) {
         final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
