@@ -15,7 +15,6 @@ final class AsyncCall {
     private static final ThreadLocal<@Nullable AsyncCall> CURRENT = new ThreadLocal<>();
     private static final ThreadLocal<@Nullable Move> MOVE = new ThreadLocal<>();
     private static final ThreadLocal<@Nullable AsyncCall> LATE = new ThreadLocal<>();
-    private static final Runnable NO_CHECK = () -> {};
     private static final CompletableFuture<?> NO_MOVE = CompletableFuture.completedFuture(true);
 
     /** A result that has left its event loop. */
@@ -24,7 +23,7 @@ final class AsyncCall {
     private final CacheThreads threads;
     private final Map<String, OpenMisses.FutureMiss> misses = new ConcurrentHashMap<>();
     private volatile CompletableFuture<?> lastMove = NO_MOVE;
-    private volatile Runnable callerCheck = NO_CHECK;
+    private volatile Runnable callerCheck = () -> {};
 
     AsyncCall(final CacheThreads threads) {
         this.threads = threads;
@@ -97,7 +96,7 @@ final class AsyncCall {
 
         @Override
         public void execute(final Runnable signal) {
-            checkCaller();
+            callerCheck.run();
             final CompletableFuture<?> previous = last;
             if (previous.isDone() && !threads.isOnEventLoop()) {
                 runIn(AsyncCall.this, signal);
@@ -134,13 +133,10 @@ final class AsyncCall {
         callerCheck = check;
     }
 
-    /** A miss without a put keeps this call reachable, and the check would keep its result. */
-    void clearCallerCheck() {
-        callerCheck = NO_CHECK;
-    }
-
-    void checkCaller() {
-        callerCheck.run();
+    static void checkCallerOf(final @Nullable AsyncCall call) {
+        if (call != null) {
+            call.callerCheck.run();
+        }
     }
 
     void addMiss(final String name, final OpenMisses.FutureMiss miss) {

@@ -68,7 +68,9 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
                     ? stage
                     : forCaller(stage, call, evictsAfterwards(caching, method));
         }
-        return CacheThreads.HAS_REACTOR ? ReactorResults.forCaller(result, call) : result;
+        return CacheThreads.HAS_REACTOR
+                ? ReactorResults.forCaller(result, call, evictsAfterwards(caching, method))
+                : result;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the stage only passes an end on
@@ -85,10 +87,7 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
                 }
             });
         }
-        ofSpring.whenComplete((value, error) -> {
-            call.clearCallerCheck();
-            AsyncCall.runIn(null, () -> end(result, value, error));
-        });
+        ofSpring.whenComplete((value, error) -> AsyncCall.runIn(null, () -> end(result, value, error)));
         return result;
     }
 

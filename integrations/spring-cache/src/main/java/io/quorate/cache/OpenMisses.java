@@ -39,24 +39,15 @@ final class OpenMisses {
         /** The manager's own threads serve all callers. */
         private final long beganOn = CacheThreads.isCurrent() ? NO_THREAD : thisThread();
 
-        /** Null for a direct call of the cache. */
-        private final @Nullable AsyncCall annotated = AsyncCall.current();
-
         private volatile long continuesOn = NO_THREAD;
 
         /** Only this thread's puts disregard the miss. One from elsewhere may be the end of a load that began before the clear. */
         private volatile long clearedOn = NO_THREAD;
 
-        void checkCaller() {
-            if (annotated != null) {
-                annotated.checkCaller();
-            }
-        }
-
         void continueHere(final Runnable continuations) {
             continuesOn = thisThread();
             try {
-                AsyncCall.runIn(annotated, continuations);
+                continuations.run();
             } finally {
                 if (clearedOn == continuesOn && continuesOn != beganOn) {
                     clearedOn = NO_THREAD;
@@ -90,11 +81,13 @@ final class OpenMisses {
         }
     }
 
-    synchronized void addForFuture(final String name, final Reading reading, final FutureCall call) {
+    /** {@code annotated} is null for a direct call of the cache. The miss must not refer to it, or it would keep its result reachable. */
+    synchronized void addForFuture(
+            final String name, final Reading reading, final FutureCall call, final @Nullable AsyncCall annotated) {
         final long nowNs = clockNs.getAsLong();
         final FutureMiss added = new FutureMiss(reading, call, nowNs, false);
-        if (call.annotated != null) {
-            call.annotated.addMiss(name, added);
+        if (annotated != null) {
+            annotated.addMiss(name, added);
             if (reading == NoGeneration.FAILED) {
                 return;
             }

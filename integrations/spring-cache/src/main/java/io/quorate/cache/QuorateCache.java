@@ -80,7 +80,10 @@ final class QuorateCache extends AbstractValueAdaptingCache {
     @SuppressWarnings("unchecked") // as in Spring's caches
     public <T> CompletableFuture<T> retrieve(final Object key, final Supplier<CompletableFuture<T>> loader) {
         final Region region = region();
+        final AsyncCall annotated = AsyncCall.current();
         return region.getOrLoad(key, new Caller.Async(loader, region.executor()))
+                // After a failure, Spring may call the method itself.
+                .whenComplete((value, error) -> AsyncCall.checkCallerOf(annotated))
                 .thenApply(value -> (T) fromStoreValue(value));
     }
 

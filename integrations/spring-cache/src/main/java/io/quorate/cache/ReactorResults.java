@@ -1,22 +1,18 @@
 package io.quorate.cache;
 
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
-import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.concurrent.Queues;
-import reactor.util.context.Context;
 
 /** The part of {@link AsyncResults} that needs Reactor. */
 final class ReactorResults {
-    private static final Executor OUTSIDE = signal -> AsyncCall.runIn(null, signal);
-
     private ReactorResults() {}
 
     static boolean isOnNonBlockingThread() {
@@ -28,92 +24,32 @@ final class ReactorResults {
     }
 
     static @Nullable Object forSpring(final @Nullable Object result, final AsyncCall call) {
-        final Object moving = across(result, OUTSIDE, OUTSIDE, () -> call.new Results(Schedulers::onSchedule));
+        final Object source = result instanceof Mono<?> mono ? forBlockingSource(mono) : result;
+        final Object moving = across(source, spring -> new Boundary.AtMethod(spring, call));
         // It bounds the elements that are on their way.
         return moving instanceof Flux<?> flux ? flux.limitRate(Queues.SMALL_BUFFER_SIZE) : moving;
     }
 
-    static @Nullable Object forCaller(final @Nullable Object result, final AsyncCall call) {
-        return across(result, signal -> AsyncCall.runIn(call, signal), call::afterMoves, () -> OUTSIDE);
+    private static <T> Mono<T> forBlockingSource(final Mono<T> mono) {
+        // A cancelled fromCallable signals no empty end, which would lose an evict. flatMap calls it directly.
+        final Mono<T> ending = mono instanceof Callable<?> ? mono.flatMap(Mono::just) : mono;
+        // This signals onSubscribe before the source runs. The caller's timeout starts only after that.
+        return ending.switchIfEmpty(Mono.empty());
+    }
+
+    static @Nullable Object forCaller(
+            final @Nullable Object result, final AsyncCall call, final boolean evictsAfterwards) {
+        return across(
+                result, caller -> new Boundary.AtCaller(caller, call, evictsAfterwards, result instanceof Flux<?>));
     }
 
     private static @Nullable Object across(
-            final @Nullable Object result,
-            final Executor requests,
-            final Executor cancels,
-            final Supplier<Executor> signals) {
+            final @Nullable Object result, final Function<CoreSubscriber<? super Object>, Boundary> newBoundary) {
         if (!(result instanceof Mono<?> || result instanceof Flux<?>)) {
             return result;
         }
-        final Publisher<Object> crossing = subscriber -> {
-            final Boundary boundary =
-                    new Boundary(Operators.toCoreSubscriber(subscriber), requests, cancels, signals.get());
-            requests.execute(() -> ((Publisher<?>) result).subscribe(boundary));
-        };
+        final Publisher<Object> crossing = subscriber ->
+                newBoundary.apply(Operators.toCoreSubscriber(subscriber)).subscribeTo((Publisher<?>) result);
         return result instanceof Mono<?> ? Mono.fromDirect(crossing) : Flux.from(crossing);
-    }
-
-    /** Stands before and behind Spring's operators, and passes each signal on by the executor for its direction. */
-    private static final class Boundary implements CoreSubscriber<Object> {
-        private final @Nullable AsyncCall subscribersCall = AsyncCall.current();
-        private final CoreSubscriber<? super Object> actual;
-        private final Executor requests;
-        private final Executor cancels;
-        private final Executor signals;
-        private volatile boolean isCancelled;
-
-        Boundary(
-                final CoreSubscriber<? super Object> actual,
-                final Executor requests,
-                final Executor cancels,
-                final Executor signals) {
-            this.actual = actual;
-            this.requests = requests;
-            this.cancels = cancels;
-            this.signals = signals;
-        }
-
-        @Override
-        public Context currentContext() {
-            return actual.currentContext();
-        }
-
-        @Override
-        public void onSubscribe(final Subscription subscription) {
-            AsyncCall.runIn(
-                    subscribersCall,
-                    () -> actual.onSubscribe(new Subscription() {
-                        @Override
-                        public void request(final long count) {
-                            requests.execute(() -> subscription.request(count));
-                        }
-
-                        @Override
-                        public void cancel() {
-                            isCancelled = true;
-                            cancels.execute(subscription::cancel);
-                        }
-                    }));
-        }
-
-        @Override
-        public void onNext(final Object value) {
-            pass(() -> actual.onNext(value));
-        }
-
-        @Override
-        public void onError(final Throwable error) {
-            pass(() -> actual.onError(error));
-        }
-
-        @Override
-        public void onComplete() {
-            pass(actual::onComplete);
-        }
-
-        /** Also after a cancellation, since an evict may wait for it. */
-        private void pass(final Runnable signal) {
-            signals.execute(isCancelled ? () -> AsyncCall.runLate(signal) : signal);
-        }
     }
 }

@@ -62,7 +62,9 @@ final class Region {
     CompletableFuture<Optional<Object>> getLater(final Object key) {
         final Entries.Address address = entries.addressOf(key);
         final OpenMisses.FutureCall call = new OpenMisses.FutureCall();
-        final Consumer<OpenMisses.Reading> onMiss = reading -> misses.addForFuture(address.name(), reading, call);
+        final AsyncCall annotated = AsyncCall.current();
+        final Consumer<OpenMisses.Reading> onMiss =
+                reading -> misses.addForFuture(address.name(), reading, call, annotated);
         final CompletableFuture<Optional<Object>> result = new CompletableFuture<>();
         entries.localValueLater(address, executor)
                 .thenApply(bytes -> bytes.map(this::hit))
@@ -71,9 +73,9 @@ final class Region {
                         : entries.getLater(address, executor)
                                 .thenApply(found -> Optional.ofNullable(hitOrMiss(found, onMiss))))
                 .whenComplete((value, error) -> {
-                    call.checkCaller();
+                    AsyncCall.checkCallerOf(annotated);
                     if (error == null) {
-                        call.continueHere(() -> result.complete(value));
+                        call.continueHere(() -> AsyncCall.runIn(annotated, () -> result.complete(value)));
                     } else {
                         noteFailure(address, error, onMiss);
                         result.completeExceptionally(error);

@@ -22,11 +22,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.reactivestreams.Subscription;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheInterceptor;
@@ -184,6 +186,75 @@ class AsyncWritesTest {
         assertEquals("new", other.get("k", String.class));
     }
 
+    @Test
+    void shouldPassALateValueOnlyToEvictsWhenAMonoIsCancelled() {
+        final CompletableFuture<String> slow = new CompletableFuture<>();
+        final Mono<String> save = quotes.putMono("k", ignoringCancellation(slow));
+        for (final Mono<String> result : List.of(save, quotes.evictMono("list", save))) {
+            result.doOnSuccess(value -> own.put("k", value)).subscribe().dispose();
+        }
+        own.put("k", "new");
+        own.put("list", "old");
+
+        slow.complete("old");
+
+        assertEquals("new", other.get("k", String.class));
+        assertNull(other.get("list"));
+    }
+
+    @Test
+    void shouldEvictWhenACallableEndsEmptyAfterItsCancellation() {
+        final CompletableFuture<Subscription> subscription = new CompletableFuture<>();
+        final Mono<String> delete = Mono.fromCallable(() -> {
+            subscription.getNow(null).cancel();
+            return null;
+        });
+        own.put("k", "old");
+
+        quotes.evictMono("k", delete).doOnSubscribe(subscription::complete).subscribe();
+
+        assertNull(other.get("k"));
+    }
+
+    @Test
+    void shouldTimeOutWhenAMonoBlocksItsSubscriber() {
+        final CompletableFuture<String> deadline = new CompletableFuture<>();
+        final Mono<String> slow = Mono.just("late").hide().doOnNext(deadline::complete);
+
+        assertEquals(
+                "fallback",
+                quotes.putMono("k", slow)
+                        .timeout(Mono.fromFuture(deadline), Mono.just("fallback"))
+                        .block(TIMEOUT));
+        assertNull(other.get("k"));
+    }
+
+    @Test
+    void shouldCancelAtOnceWhenTheResultOfAnotherSubscriberIsOnItsWay() {
+        final List<CompletableFuture<String>> queries = List.of(new CompletableFuture<>(), new CompletableFuture<>());
+        final Mono<String> save = quotes.putMono("k", Mono.fromFuture(queries.iterator()::next));
+        final CompletableFuture<String> first = save.toFuture();
+        cluster.nodes().forEach(EmbeddedNode::pause);
+        answerOnEventLoop(queries.get(0), "first");
+
+        save.subscribe().dispose();
+
+        final boolean isCancelled = queries.get(1).isCancelled();
+        cluster.nodes().forEach(EmbeddedNode::resume);
+        assertTrue(isCancelled);
+        assertEquals("first", first.join());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FUTURE", "MONO", "FLUX"})
+    void shouldPutWhenTheCallerCancelsAfterTheResult(final Style style) {
+        cluster.nodes().forEach(EmbeddedNode::pause);
+        assertTrue(write(style, Action.PUT).cancel(true));
+        cluster.nodes().forEach(EmbeddedNode::resume);
+
+        Poll.until("it is cached", () -> other.get("k") != null);
+    }
+
     /** Like a {@code map} that is in a blocking call. */
     private static Mono<String> ignoringCancellation(final CompletableFuture<String> query) {
         return Mono.fromDirect(subscriber -> {
@@ -212,6 +283,23 @@ class AsyncWritesTest {
         }
 
         assertEquals(0, loads.get());
+    }
+
+    @Test
+    void shouldNotLoadWhenTheLookupFailsAfterACancellation() {
+        final AtomicLong loads = new AtomicLong();
+        final Supplier<CompletableFuture<String>> query =
+                () -> CompletableFuture.completedFuture("load " + loads.incrementAndGet());
+        context.getBean(CacheInterceptor.class).setErrorHandler(new LoggingCacheErrorHandler());
+        cluster.nodes().forEach(EmbeddedNode::pause);
+        assertTrue(quotes.getFuture("a", query).cancel(true));
+        assertTrue(quotes.getShared("b", query).cancel(true));
+        final CompletableFuture<String> patient = quotes.getShared("c", query);
+
+        client.close(Duration.ZERO);
+
+        patient.join();
+        assertEquals(1, loads.get());
     }
 
     @Test

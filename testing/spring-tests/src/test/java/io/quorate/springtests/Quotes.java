@@ -151,6 +151,11 @@ class Quotes {
         return query;
     }
 
+    @Cacheable(key = "#key", sync = true)
+    public CompletableFuture<String> getShared(final Object key, final Supplier<CompletableFuture<String>> query) {
+        return query.get();
+    }
+
     @Cacheable(key = "#key", unless = "true")
     public CompletableFuture<Object> getUncached(final Object key, final CompletableFuture<Object> query) {
         return query;
