@@ -60,10 +60,15 @@ final class AsyncCall {
     static void runLate(final Runnable signal) {
         final AsyncCall before = LATE.get();
         LATE.set(current());
+        // A cancellation interrupts Reactor's worker, which would fail the evict.
+        final boolean wasInterrupted = Thread.interrupted();
         try {
             signal.run();
         } finally {
             LATE.set(before);
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -92,6 +97,15 @@ final class AsyncCall {
 
         Results(final UnaryOperator<Runnable> beforeMove) {
             this.beforeMove = beforeMove;
+        }
+
+        /** Spring does not block on such a signal, so it moves only to keep its order. */
+        void executeWithoutWrite(final Runnable signal) {
+            if (last.isDone()) {
+                runIn(AsyncCall.this, signal);
+            } else {
+                execute(signal);
+            }
         }
 
         @Override

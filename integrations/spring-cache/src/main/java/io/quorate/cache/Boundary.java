@@ -1,6 +1,5 @@
 package io.quorate.cache;
 
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
@@ -37,6 +36,10 @@ abstract sealed class Boundary implements CoreSubscriber<Object> {
     abstract void passSignal(Runnable signal);
 
     abstract void passCancel(Runnable cancel);
+
+    void passError(final Runnable signal) {
+        passSignal(signal);
+    }
 
     void subscribeTo(final Publisher<?> source) {
         AsyncCall.runIn(upstreamCall, () -> source.subscribe(this));
@@ -76,7 +79,7 @@ abstract sealed class Boundary implements CoreSubscriber<Object> {
 
     @Override
     public void onError(final Throwable error) {
-        passSignal(() -> actual.onError(error));
+        passError(() -> actual.onError(error));
     }
 
     @Override
@@ -89,7 +92,7 @@ abstract sealed class Boundary implements CoreSubscriber<Object> {
 
     /** Between the method and Spring. */
     static final class AtMethod extends Boundary {
-        private final Executor results;
+        private final AsyncCall.Results results;
         private volatile boolean isCancelled;
 
         AtMethod(final CoreSubscriber<? super Object> spring, final AsyncCall call) {
@@ -105,6 +108,11 @@ abstract sealed class Boundary implements CoreSubscriber<Object> {
         @Override
         void passSignal(final Runnable signal) {
             results.execute(isCancelled ? () -> AsyncCall.runLate(signal) : signal);
+        }
+
+        @Override
+        void passError(final Runnable signal) {
+            results.executeWithoutWrite(signal);
         }
 
         @Override

@@ -9,7 +9,6 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Schedulers;
-import reactor.util.concurrent.Queues;
 
 /** The part of {@link AsyncResults} that needs Reactor. */
 final class ReactorResults {
@@ -24,10 +23,9 @@ final class ReactorResults {
     }
 
     static @Nullable Object forSpring(final @Nullable Object result, final AsyncCall call) {
-        final Object source = result instanceof Mono<?> mono ? forBlockingSource(mono) : result;
-        final Object moving = across(source, spring -> new Boundary.AtMethod(spring, call));
-        // It bounds the elements that are on their way.
-        return moving instanceof Flux<?> flux ? flux.limitRate(Queues.SMALL_BUFFER_SIZE) : moving;
+        return result instanceof Mono<?> mono
+                ? across(forBlockingSource(mono), spring -> new Boundary.AtMethod(spring, call))
+                : across(result, spring -> new Boundary.AtMethod(new BoundedDemand(spring), call));
     }
 
     private static <T> Mono<T> forBlockingSource(final Mono<T> mono) {

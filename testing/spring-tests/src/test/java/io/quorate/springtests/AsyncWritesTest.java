@@ -230,6 +230,47 @@ class AsyncWritesTest {
     }
 
     @Test
+    void shouldEvictWhenAFluxEndsOnAWorkerThatItsCancellationHasInterrupted() {
+        final CompletableFuture<String> slow = new CompletableFuture<>();
+        own.put("k", "old");
+        own.put("list", "old");
+        quotes.evictFlux(
+                        "list", quotes.evictFlux("k", ignoringCancellation(slow).flux()))
+                .subscribe()
+                .dispose();
+
+        Thread.currentThread().interrupt();
+        slow.complete(null);
+
+        assertTrue(Thread.interrupted());
+        assertNull(other.get("k"));
+        assertNull(other.get("list"));
+    }
+
+    @Test
+    void shouldBoundTheDemandWhenSpringAsksForAllRows() {
+        final AtomicLong largestDemand = new AtomicLong();
+        final Flux<String> rows =
+                Flux.just("row").hide().doOnRequest(count -> largestDemand.accumulateAndGet(count, Math::max));
+
+        assertEquals("row", quotes.evictFlux("k", rows).blockLast(TIMEOUT));
+        assertEquals(256, largestDemand.get());
+    }
+
+    @Test
+    void shouldStayOnTheEventLoopWhenAMonoFails() {
+        final Mono<String> failing =
+                Mono.<String>error(new IllegalStateException()).hide().subscribeOn(Schedulers.single());
+
+        assertEquals(
+                true,
+                quotes.putMono("k", failing)
+                        .materialize()
+                        .map(error -> Schedulers.isInNonBlockingThread())
+                        .block(TIMEOUT));
+    }
+
+    @Test
     void shouldCancelAtOnceWhenTheResultOfAnotherSubscriberIsOnItsWay() {
         final List<CompletableFuture<String>> queries = List.of(new CompletableFuture<>(), new CompletableFuture<>());
         final Mono<String> save = quotes.putMono("k", Mono.fromFuture(queries.iterator()::next));
