@@ -234,15 +234,14 @@ class AsyncWritesTest {
         final CompletableFuture<String> slow = new CompletableFuture<>();
         own.put("k", "old");
         own.put("list", "old");
-        quotes.evictFlux(
-                        "list", quotes.evictFlux("k", ignoringCancellation(slow).flux()))
-                .subscribe()
-                .dispose();
+        final Flux<String> rows = ignoringCancellation(slow).flux().doOnCancel(Thread.currentThread()::interrupt);
+        quotes.evictFlux("list", quotes.evictFlux("k", rows)).subscribe().dispose();
+        // Spring 7.1 stays subscribed, so there the source is not cancelled.
+        final boolean wasInterrupted = Thread.currentThread().isInterrupted();
 
-        Thread.currentThread().interrupt();
         slow.complete(null);
 
-        assertTrue(Thread.interrupted());
+        assertEquals(wasInterrupted, Thread.interrupted());
         assertNull(other.get("k"));
         assertNull(other.get("list"));
     }
