@@ -31,6 +31,10 @@ abstract sealed class Boundary implements CoreSubscriber<Object> {
         this.upstreamCall = upstreamCall;
     }
 
+    static boolean isEvictWaitingAt(final CoreSubscriber<?> subscriber) {
+        return subscriber.currentContext().hasKey(Mark.EVICT_WAITS);
+    }
+
     abstract boolean isLate();
 
     abstract void passSignal(Runnable signal);
@@ -69,7 +73,7 @@ abstract sealed class Boundary implements CoreSubscriber<Object> {
 
     @Override
     public void onNext(final Object value) {
-        if (isLate() && !actual.currentContext().hasKey(Mark.EVICT_WAITS)) {
+        if (isLate() && !isEvictWaitingAt(actual)) {
             hasDropped = true;
             Operators.onDiscard(value, actual.currentContext());
         } else {
@@ -127,6 +131,7 @@ abstract sealed class Boundary implements CoreSubscriber<Object> {
         private final AsyncCall call;
         private final boolean evictsAfterwards;
         private final boolean isFlux;
+        private volatile boolean isCancelled;
 
         AtCaller(
                 final CoreSubscriber<? super Object> caller,
@@ -146,7 +151,8 @@ abstract sealed class Boundary implements CoreSubscriber<Object> {
 
         @Override
         boolean isLate() {
-            return AsyncCall.isLate();
+            // Spring still gets the elements that are on their way, but the caller wants no more.
+            return AsyncCall.isLate() || (isFlux && isCancelled);
         }
 
         @Override
@@ -156,9 +162,10 @@ abstract sealed class Boundary implements CoreSubscriber<Object> {
 
         @Override
         void passCancel(final Runnable cancel) {
+            isCancelled = true;
             // Spring puts a Mono's value despite a cancellation, so that need not wait for the results of other
             // subscribers.
-            if (isFlux || currentContext().hasKey(Mark.EVICT_WAITS)) {
+            if (isFlux || isEvictWaitingAt(this)) {
                 call.afterMoves(cancel);
             } else {
                 AsyncCall.runIn(call, cancel);

@@ -17,6 +17,7 @@ final class BoundedDemand implements CoreSubscriber<Object>, Subscription {
     private volatile Subscription source = Operators.emptySubscription();
     private long wanted;
     private long inFlight;
+    private boolean hasDelivered;
 
     BoundedDemand(final CoreSubscriber<? super Object> actual) {
         this.actual = actual;
@@ -59,7 +60,11 @@ final class BoundedDemand implements CoreSubscriber<Object>, Subscription {
     private synchronized long grant(final long requested, final int delivered) {
         wanted = Operators.addCap(wanted, requested);
         inFlight -= delivered;
-        final long granted = Math.min(wanted, CAPACITY - inFlight);
+        hasDelivered |= delivered > 0;
+        // For an evict, Spring 6 asks for all elements, but cancels at the first. Further ones would be consumed and
+        // lost.
+        final boolean mayTakeOne = !hasDelivered && requested == Long.MAX_VALUE && Boundary.isEvictWaitingAt(actual);
+        final long granted = Math.min(mayTakeOne ? 1 : wanted, CAPACITY - inFlight);
         wanted -= granted;
         inFlight += granted;
         return granted;

@@ -252,8 +252,41 @@ class AsyncWritesTest {
         final Flux<String> rows =
                 Flux.just("row").hide().doOnRequest(count -> largestDemand.accumulateAndGet(count, Math::max));
 
-        assertEquals("row", quotes.evictFlux("k", rows).blockLast(TIMEOUT));
+        assertEquals("row", quotes.evictBeforeFlux("k", rows).blockLast(TIMEOUT));
         assertEquals(256, largestDemand.get());
+    }
+
+    @Test
+    void shouldConsumeOnlyTheRowsThatItDeliversWhenAFluxEvicts() {
+        final AtomicLong consumed = new AtomicLong();
+        final Flux<String> rows = Flux.range(0, 1_000)
+                .map(row -> "row " + consumed.incrementAndGet())
+                .subscribeOn(Schedulers.single());
+
+        final Long delivered = quotes.evictFlux("k", rows).count().block(TIMEOUT);
+
+        assertEquals(delivered, consumed.get());
+    }
+
+    @Test
+    void shouldDeliverNoMoreRowsButCacheAllWhenTheCallerCancels() {
+        final AtomicLong delivered = new AtomicLong();
+        final CompletableFuture<Boolean> allOnTheirWay = new CompletableFuture<>();
+        final Flux<String> rows = Flux.range(0, 100)
+                .map(String::valueOf)
+                .doOnComplete(() -> allOnTheirWay.complete(true))
+                .subscribeOn(Schedulers.single());
+
+        quotes.putFlux("k", rows)
+                .doOnNext(row -> {
+                    allOnTheirWay.join();
+                    delivered.incrementAndGet();
+                })
+                .blockFirst(TIMEOUT);
+
+        Poll.until("it is cached", () -> other.get("k") != null);
+        assertEquals(100, other.get("k", List.class).size());
+        assertEquals(1, delivered.get());
     }
 
     @Test

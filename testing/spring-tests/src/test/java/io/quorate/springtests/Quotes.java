@@ -180,6 +180,11 @@ class Quotes {
         return query;
     }
 
+    @CacheEvict(key = "#key", beforeInvocation = true)
+    public Flux<String> evictBeforeFlux(final Object key, final Flux<String> query) {
+        return query;
+    }
+
     /** Quorate's manager steps back if the beans have another. */
     static AnnotationConfigApplicationContext start(final Object... beans) {
         final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
