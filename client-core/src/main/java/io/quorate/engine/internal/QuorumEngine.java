@@ -384,7 +384,7 @@ public final class QuorumEngine implements Engine {
             return metrics.value(Counter.GETS)
                     + metrics.value(Counter.PUTS)
                     + metrics.value(Counter.DELETES)
-                    - window.underWay();
+                    - window.inFlight();
         }
     }
 

@@ -209,7 +209,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         }
         isInWindow = next != null && drivers.window.enter(key, next.phase);
         if (isInWindow) {
-            flight.begin(nowNs(), timeoutNs, 1, drivers.window.underWay());
+            flight.begin(nowNs(), timeoutNs, 1, drivers.window.inFlight());
         }
     }
 

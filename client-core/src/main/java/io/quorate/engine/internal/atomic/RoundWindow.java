@@ -24,7 +24,7 @@ final class RoundWindow implements AdaptiveLimit.Load {
     final AdaptiveLimit limit;
     private final PhaseStart phases;
     private final BooleanSupplier hasWaiters;
-    private int underWay;
+    private int inFlight;
     private long endedCount;
 
     /** A moving mean. The size of a call's own accept is unknown until its function has run. */
@@ -46,8 +46,8 @@ final class RoundWindow implements AdaptiveLimit.Load {
     }
 
     @Override
-    public int underWay() {
-        return underWay;
+    public int inFlight() {
+        return inFlight;
     }
 
     @Override
@@ -62,7 +62,7 @@ final class RoundWindow implements AdaptiveLimit.Load {
 
     /** Whether a key may begin a round, beside so many that are about to. */
     boolean admits(final byte[] key, final int startingCount) {
-        if (underWay + startingCount < limit.get()) {
+        if (inFlight + startingCount < limit.get()) {
             return true;
         }
         // Calls begin in order, so one without a quorum must not hold up those that may bypass the window.
@@ -77,7 +77,7 @@ final class RoundWindow implements AdaptiveLimit.Load {
         if (phase.kind() == ReplicaRequest.ACCEPT) {
             meanAcceptBytes += (lengthOf(phase.state()) - meanAcceptBytes) / ACCEPTS_IN_MEAN;
         }
-        underWay += counts ? 1 : 0;
+        inFlight += counts ? 1 : 0;
         return counts;
     }
 
@@ -118,7 +118,7 @@ final class RoundWindow implements AdaptiveLimit.Load {
     }
 
     void leave() {
-        underWay--;
+        inFlight--;
     }
 
     void onKeyIdle(final Flight flight, final Env env) {

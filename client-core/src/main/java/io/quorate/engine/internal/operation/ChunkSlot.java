@@ -13,13 +13,11 @@ import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.window.AdaptiveLimit;
-import io.quorate.engine.internal.window.Flight;
 import io.quorate.engine.internal.window.Progress;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.internal.Agreement;
 import io.quorate.quorum.internal.Decision;
-import io.quorate.quorum.internal.OperationLimits;
 import io.quorate.quorum.internal.OperationState;
 import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.time.Env;
@@ -66,8 +64,7 @@ public final class ChunkSlot extends SendingSlot {
 
     private final int keptBytes;
     private final boolean isTraced;
-    private final SendWindow window;
-    private final SendWindow.Ticket ticket;
+    private final Permit permit;
     private final OperationSetup setup;
     private final HandOver handOver;
     private final ReadPlanner reads;
@@ -79,7 +76,6 @@ public final class ChunkSlot extends SendingSlot {
     private final ChunkKeys keys = new ChunkKeys();
     private final ChunkSends sends = new ChunkSends();
     private final Agreement agreement = new Agreement(rules);
-    private final Flight flight = new Flight();
     private final ChunkAnswer answer;
 
     /** For each key, the id of its successor. */
@@ -91,12 +87,10 @@ public final class ChunkSlot extends SendingSlot {
     /** For each key, if they make local copies. Otherwise empty. */
     private final List<ReadObserver> observers = new ArrayList<>();
 
-    private boolean isQueued;
     private boolean isDecided;
     private boolean hasStragglerLimit;
     private boolean hasDropped;
     private boolean isDisowned;
-    private int permits;
     private @Nullable Progress progress;
 
     /** When keys without agreement are handed over. */
@@ -119,8 +113,7 @@ public final class ChunkSlot extends SendingSlot {
         super(index, shards, metrics, listener);
         this.keptBytes = (number < USUAL_SLOTS ? Chunk.MAX_KEYS : 1) * Chunk.MAX_ENTRY_BYTES;
         this.isTraced = listener.hearsReplies();
-        this.window = window;
-        this.ticket = newTicket(window);
+        this.permit = newPermit(window);
         this.setup = setup;
         this.handOver = handOver;
         this.reads = reads;
@@ -145,7 +138,7 @@ public final class ChunkSlot extends SendingSlot {
         Arrays.fill(successors, NO_SUCCESSOR);
         sends.reset(weight, keys.ring().nodeCount());
         agreement.reset(weight, keys.areGets());
-        isQueued = false;
+        permit.clear();
         isDecided = false;
         hasStragglerLimit = false;
         hasDropped = false;
@@ -181,15 +174,14 @@ public final class ChunkSlot extends SendingSlot {
             if (isStartedByOwner()) {
                 answer.extendTo(extended(keys.deadlineNs(), elapsedNs()));
             }
-            final long latestBeginNs = OperationLimits.latestBeginNs(keys.deadlineNs() - timeoutNs, keys.deadlineNs());
-            window.limit().beforeStart(weight, 0, shard.nowNs());
-            if (verdict != Decision.NONE || shard.nowNs() - latestBeginNs > 0 || exceedsWindow()) {
+            final long nowNs = shard.nowNs();
+            permit.limit().beforeStart(weight, 0, nowNs);
+            if (verdict != Decision.NONE || Permit.isTooLate(nowNs, keys.deadlineNs(), timeoutNs) || exceedsWindow()) {
                 handOverAll(verdict);
-            } else if (window.tryEnter(weight)) {
+            } else if (permit.tryTake(weight)) {
                 sendAll();
             } else {
-                isQueued = true;
-                ticket.describe(weight, keys.deadlineNs(), timeoutNs, progress);
+                permit.enqueue(weight, keys.deadlineNs(), timeoutNs, progress, nowNs);
                 awaitWindow();
             }
         } catch (final Throwable fault) {
@@ -200,31 +192,30 @@ public final class ChunkSlot extends SendingSlot {
 
     /** Under overload, so large a chunk sends its keys one by one. */
     private boolean exceedsWindow() {
-        return window.limit().isControlled() && weight > window.limit().get();
+        return permit.limit().isControlled() && weight > permit.limit().get();
     }
 
     private void awaitWindow() {
         final long nowNs = shard.nowNs();
-        final long latestBeginNs = ticket.latestBeginNs();
-        if (ticket.isShed()) {
+        final Permit.Turn turn = permit.turn(nowNs);
+        if (turn == Permit.Turn.SHED) {
             handOverAll(Decision.DEADLINE);
-        } else if (exceedsWindow()) {
+        } else if (turn == Permit.Turn.TOO_LATE || exceedsWindow()) {
             handOverAll(Decision.NONE);
-        } else if (nowNs - latestBeginNs <= 0 && ticket.isAdmitted()) {
-            isQueued = false;
-            ticket.keepPermits();
+        } else if (turn == Permit.Turn.ADMITTED) {
+            permit.endWait();
+            permit.keepAdmitted(weight);
             sendAll();
-        } else if (nowNs - latestBeginNs > 0 || keys.topology().mayLackQuorum(setup.largestQuorum())) {
+        } else if (keys.topology().mayLackQuorum(setup.largestQuorum())) {
             // A single key may bypass a window that is full of keys without a quorum.
             handOverAll(Decision.NONE);
         } else {
-            shard.wakeAt(this, nowNs + Math.min(setup.attemptTimeoutNs(), latestBeginNs + 1 - nowNs));
-            ticket.join(nowNs);
+            shard.wakeAt(this, nowNs + Math.min(setup.attemptTimeoutNs(), permit.latestBeginNs() + 1 - nowNs));
+            permit.keepWaiting(nowNs);
         }
     }
 
     private void sendAll() {
-        permits = weight;
         if (!answer.tryAllowSends()) {
             handOverAll(Decision.CANCELLED);
             return;
@@ -232,14 +223,13 @@ public final class ChunkSlot extends SendingSlot {
         final long nowNs = keys.calledNs() + elapsedNs();
         keys.prepare(setup, rules, request, keys.ring().replicaCount());
         sends.begin(keys.topology(), nowNs);
-        flight.begin(nowNs, keys.deadlineNs() - keys.calledNs(), weight, window.underWay());
+        permit.onSent(weight, keys.deadlineNs() - keys.calledNs(), nowNs);
         final boolean areAllHealthy = keys.topology().areAllHealthy();
         for (int key = 0; key < weight; key++) {
             if (keys.ring().formerReplicas(keys.ringSlot(key)) == 0 && (areAllHealthy || hasHealthyQuorum(key))) {
                 send(key, nowNs);
             } else {
-                permits--;
-                window.leave(1, nowNs);
+                permit.releaseOne(nowNs);
                 handOver(key, Decision.NONE);
             }
         }
@@ -499,9 +489,9 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     private void handOverAll(final int verdict) {
-        if (isQueued) {
-            isQueued = false;
-            ticket.leave(shard.nowNs());
+        if (permit.isQueued()) {
+            permit.endWait();
+            leaveWindow();
         }
         for (int key = 0; key < weight; key++) {
             if (answer.isUndecided(key)) {
@@ -516,7 +506,7 @@ public final class ChunkSlot extends SendingSlot {
             if (answer.isAgreed(key)) {
                 final OperationSlot slot = handOver.prepare(keys, sends, key, null);
                 adopt(key, slot);
-                HandOver.replay(slot, shard, keys, sends, agreement, flight, key);
+                HandOver.replay(slot, shard, keys, sends, agreement, permit, key);
             } else if (answer.isUndecided(key)) {
                 handOverUndecided(key, verdict);
             }
@@ -546,8 +536,7 @@ public final class ChunkSlot extends SendingSlot {
             listener.onFault(EVENT, fault);
         }
         if (HandOver.isSent(sends, key)) {
-            permits--;
-            HandOver.replay(slot, shard, keys, sends, agreement, flight, key);
+            HandOver.replay(slot, shard, keys, sends, agreement, permit, key);
             if (verdict != Decision.NONE) {
                 slot.onAbandon(verdict);
             }
@@ -569,7 +558,7 @@ public final class ChunkSlot extends SendingSlot {
     @Override
     protected void onTick() {
         try {
-            if (isQueued) {
+            if (permit.isQueued()) {
                 awaitWindow();
             } else {
                 checkSends();
@@ -693,18 +682,12 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     private void leaveWindow() {
-        final int held = permits;
-        permits = 0;
-        if (held > 0) {
-            window.leave(held, shard.nowNs());
-        }
+        permit.release(null, shard.nowNs());
     }
 
     private void reportToWindow() {
-        if (permits > 0 && hasStragglerLimit && window.limit().wantsEnd(shard.nowNs())) {
-            flight.weight(permits);
-            flight.addBytes(keys.bytes());
-            window.limit().onEnd(AdaptiveLimit.End.ANSWERED, flight, shard.nowNs());
+        if (permit.count() > 0 && hasStragglerLimit && permit.wantsReport(shard.nowNs())) {
+            permit.report(AdaptiveLimit.End.ANSWERED, permit.count(), keys.bytes(), shard.nowNs());
         }
     }
 

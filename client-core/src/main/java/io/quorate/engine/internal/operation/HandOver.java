@@ -6,7 +6,6 @@ import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.SlotPool;
-import io.quorate.engine.internal.window.Flight;
 import io.quorate.quorum.internal.Agreement;
 import io.quorate.quorum.internal.Decision;
 import io.quorate.transport.ReplicaListener;
@@ -102,9 +101,9 @@ public final class HandOver {
             final ChunkKeys keys,
             final ChunkSends sends,
             final Agreement agreement,
-            final Flight flight,
+            final Permit ofChunk,
             final int key) {
-        slot.replayStart(shard, keys.hash(key), sends.sentNs(), flight.underWay());
+        slot.replayStart(shard, keys.hash(key), sends.sentNs(), ofChunk);
         for (int rest = sends.notApplied(key); rest != 0; rest &= rest - 1) {
             slot.state().surelyNotApplied(Integer.numberOfTrailingZeros(rest), 0);
         }

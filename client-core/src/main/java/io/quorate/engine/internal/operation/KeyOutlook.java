@@ -31,7 +31,7 @@ public enum KeyOutlook {
         return this == SERVED && !limit.isControlled();
     }
 
-    /** Whether its operation waits for its turn, but then does not count as under way. */
+    /** Whether its operation waits for its turn, but then does not count as in flight. */
     public boolean givesUpPermit(final AdaptiveLimit limit) {
         return this == UNSERVED && limit.isControlled();
     }

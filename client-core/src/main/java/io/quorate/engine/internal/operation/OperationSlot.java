@@ -18,14 +18,12 @@ import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.window.AdaptiveLimit;
-import io.quorate.engine.internal.window.Flight;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.Decision;
 import io.quorate.quorum.internal.Effects;
 import io.quorate.quorum.internal.GetMachine;
-import io.quorate.quorum.internal.OperationLimits;
 import io.quorate.quorum.internal.OperationState;
 import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.ring.RingSnapshot;
@@ -64,8 +62,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     private final SlotPool<OperationSlot> slots;
 
-    private final SendWindow window;
-    private final SendWindow.Ticket ticket;
+    private final Permit permit;
 
     private final AdmissionGate gate;
 
@@ -83,7 +80,6 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private final OutgoingRequest request = new OutgoingRequest(state);
     private final LastFailures failures = new LastFailures();
     private final Sends sends = new Sends();
-    private final Flight flight = new Flight();
     private final Replicas replicas = new Replicas();
     private byte operation;
 
@@ -92,21 +88,10 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     private boolean isLingering;
 
-    /** Whether the machine has not begun, because the send window was full. */
-    private boolean isQueued;
-
-    /** Whether it reached its shard too late to begin, which is no fault of the cluster. Only valid while it is queued. */
-    private boolean cameLate;
-
-    private boolean hasPermit;
-
     /** Whether the machine begins with sends that its chunk has made. */
     private boolean isReplaying;
 
-    /**
-     * Whether the operation was queued, or anything has failed. Only then are {@link #ticket}, {@link #failures} and
-     * the error of {@link #view} in use.
-     */
+    /** Whether anything has failed. Only then are {@link #failures} and the error of {@link #view} in use. */
     private boolean needsFullReset;
 
     private QuorumMachine machine = GetMachine.INSTANCE;
@@ -148,8 +133,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
         this.gate = gate;
 
-        this.window = window;
-        this.ticket = newTicket(window);
+        this.permit = newPermit(window);
 
         this.topology = topology;
         this.setup = setup;
@@ -291,24 +275,19 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
                 request.limits(setup.attemptTimeoutNs(), deadlineNs);
                 right.deadlineNs(deadlineNs);
             }
-            final long latestBeginNs =
-                    OperationLimits.latestBeginNs(request.finalDeadlineNs() - timeoutNs, request.finalDeadlineNs());
-            isQueued = verdict != Decision.NONE;
-            if (isQueued) {
-                cameLate = false;
+            if (verdict != Decision.NONE) {
+                permit.refuse();
                 state.abandon(verdict, this);
-            } else if (mayBegin(latestBeginNs)) {
+            } else if (mayBegin(timeoutNs)) {
                 begin();
             } else {
-                isQueued = true;
-                needsFullReset = true;
-                cameLate = state.nowNs() - latestBeginNs > 0 && !window.limit().isClusterBehind();
-                ticket.describe(1, request.finalDeadlineNs(), timeoutNs, WaitingCaller.progressOf(attachment));
+                permit.enqueue(
+                        1, request.finalDeadlineNs(), timeoutNs, WaitingCaller.progressOf(attachment), state.nowNs());
                 // Under overload, very many waiters share their ticks.
                 wakeAt((beginNs + setup.attemptTimeoutNs())
-                        | (window.limit().isControlled() ? Shard.COARSE_TICK_MASK_NS : 0));
+                        | (permit.limit().isControlled() ? Shard.COARSE_TICK_MASK_NS : 0));
                 wakeAt(request.finalDeadlineNs());
-                ticket.join(state.nowNs());
+                permit.keepWaiting(state.nowNs());
             }
         } catch (final Throwable fault) {
             lookAgainAfter(fault);
@@ -316,25 +295,15 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         afterEvent();
     }
 
-    private boolean mayBegin(final long latestBeginNs) {
+    private boolean mayBegin(final long timeoutNs) {
         // Repairs have their own rate, and a phase of an atomic key belongs to an operation that has begun.
         return operation > OperationCodes.DELETE
-                || (state.nowNs() - latestBeginNs <= 0 && (takePermit() || mayBypassWindow()));
-    }
-
-    private boolean takePermit() {
-        window.limit().beforeStart(1, 0, state.nowNs());
-        hasPermit = shard.reserves().tryTakePermit();
-        return hasPermit;
+                || (!Permit.isTooLate(state.nowNs(), request.finalDeadlineNs(), timeoutNs)
+                        && (permit.tryTake(shard.reserves(), state.nowNs()) || mayBypassWindow()));
     }
 
     private void leaveWindow() {
-        if (hasPermit) {
-            hasPermit = false;
-            shard.reserves().returnPermit(state.nowNs());
-        } else if (needsFullReset) {
-            ticket.leave(state.nowNs());
-        }
+        permit.release(shard.reserves(), state.nowNs());
     }
 
     /** False if the caller was answered from outside. A put that has no version yet asks once more in {@link #stamp}. */
@@ -349,8 +318,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             state.abandon(Decision.CANCELLED, this);
             return;
         }
-        noteBegin(window.underWay());
-        if (window.limit().isControlled() && outlook().givesUpPermit(window.limit())) {
+        queuedNs = elapsedNs();
+        permit.onSent(1, request.finalDeadlineNs() - beginNs, state.nowNs());
+        if (permit.limit().isControlled() && outlook().givesUpPermit(permit.limit())) {
             leaveWindow();
         }
         if (state.isPlanned()) {
@@ -359,24 +329,20 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         machine.begin(state, this);
     }
 
-    private void noteBegin(final int underWay) {
-        queuedNs = elapsedNs();
-        flight.begin(state.nowNs(), request.finalDeadlineNs() - beginNs, 1, underWay);
-    }
-
     private void tickInQueue() {
-        if (ticket.isShed()) {
+        final Permit.Turn turn = permit.turn(state.nowNs());
+        if (turn == Permit.Turn.SHED) {
             state.abandon(Decision.DEADLINE, this);
             return;
         }
-        if (ticket.isTooLate(state.nowNs())) {
-            ticket.leave(state.nowNs());
-        } else if (ticket.isAdmitted() || mayBypassWindow()) {
-            isQueued = false;
+        if (turn == Permit.Turn.TOO_LATE) {
+            leaveWindow();
+        } else if (turn == Permit.Turn.ADMITTED || mayBypassWindow()) {
+            permit.endWait();
             begin();
             return;
         } else {
-            ticket.join(state.nowNs());
+            permit.keepWaiting(state.nowNs());
             // The interval between checks doubles, since a burst may queue very many operations.
             wakeAt((state.nowNs() + elapsedNs()) | Shard.COARSE_TICK_MASK_NS);
         }
@@ -384,7 +350,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     }
 
     private boolean mayBypassWindow() {
-        return outlook().bypasses(window.limit());
+        return outlook().bypasses(permit.limit());
     }
 
     private KeyOutlook outlook() {
@@ -410,13 +376,12 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     }
 
     /** In place of {@link #onStart}: begins the machine at the time of the chunk's sends, without sending. */
-    void replayStart(final Shard owner, final long newKeyHash, final long sentNs, final int underWay) {
+    void replayStart(final Shard owner, final long newKeyHash, final long sentNs, final Permit ofChunk) {
         shard = owner;
         keyHash = newKeyHash;
-        isQueued = false;
-        hasPermit = handler != null;
+        permit.continueFrom(ofChunk, handler != null, request.finalDeadlineNs() - beginNs, sentNs);
         state.nowNs(sentNs);
-        noteBegin(underWay);
+        queuedNs = elapsedNs();
         isReplaying = true;
         try {
             machine.begin(state, this);
@@ -658,7 +623,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         try {
             readClock();
-            if (isQueued) {
+            if (permit.isQueued()) {
                 tickInQueue();
             } else if (!state.isRetired()) {
                 machine.onTick(state, this);
@@ -949,8 +914,8 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             }
             // A cancelled operation does not release its permit here. Otherwise cancelling a burst in order would admit
             // and send the rest of it.
-            if (decision == Decision.OK && awaitsAllReplicas()) {
-                window.admitWaiters(state.nowNs());
+            if (decision == Decision.OK) {
+                permit.onSucceeded(replicas, shard.reserves(), state.nowNs());
             } else if (decision != Decision.CANCELLED) {
                 leaveWindow();
             }
@@ -971,11 +936,6 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
     }
 
-    /** Under overload, the permit lasts until the last reply. Otherwise the queue to the slowest replica would grow unseen. */
-    private boolean awaitsAllReplicas() {
-        return window.limit().hasMetQueue(flight, state.nowNs()) && replicas.areAllResponsive(state.nowNs());
-    }
-
     private AdaptiveLimit.@Nullable End endOfFailure() {
         return state.nowNs() - request.finalDeadlineNs() >= 0 ? outlook().ofTimeout() : AdaptiveLimit.End.FAILED;
     }
@@ -983,11 +943,10 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private void reportToWindow(final int decision) {
         if (isShed()) {
             accounting.notSent();
-        } else if (!isQueued && decision != Decision.CANCELLED && window.limit().wantsEnd(state.nowNs())) {
+        } else if (decision != Decision.CANCELLED && permit.wantsReport(state.nowNs())) {
             final AdaptiveLimit.End end = decision == Decision.OK ? AdaptiveLimit.End.ANSWERED : endOfFailure();
             if (end != null) {
-                flight.addBytes(accountedBytes + view.valueLength());
-                window.limit().onEnd(end, flight, state.nowNs());
+                permit.report(end, 1, accountedBytes + view.valueLength(), state.nowNs());
             }
         }
     }
@@ -1112,6 +1071,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         attachment = null;
         observer = null;
+        permit.clear();
         if (needsFullReset) {
             needsFullReset = false;
             view.clear();
@@ -1132,12 +1092,12 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     @Override
     public boolean isQueued() {
-        return isQueued;
+        return permit.isQueued();
     }
 
     @Override
     public boolean isShed() {
-        return isQueued && !cameLate && state.decision() == Decision.DEADLINE;
+        return permit.isHeldBack() && state.decision() == Decision.DEADLINE;
     }
 
     @Override

@@ -45,8 +45,8 @@ abstract class SendingSlot extends Slot {
         this.listener = listener;
     }
 
-    final SendWindow.Ticket newTicket(final SendWindow window) {
-        return window.newTicket(() -> shards.tick(id()), () -> shards.stuck().isBetterOffElsewhere(id()));
+    final Permit newPermit(final SendWindow window) {
+        return new Permit(window, () -> shards.tick(id()), () -> shards.stuck().isBetterOffElsewhere(id()));
     }
 
     /** What a callback starts waits for callbacks to return. A short such wait must not use up a short timeout. */

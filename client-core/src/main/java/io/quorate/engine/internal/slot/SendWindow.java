@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many undecided operations have requests under way. The others wait here, in order, and have sent nothing.
+ * Limits how many undecided operations have requests in flight. The others wait here, in order, and have sent nothing.
  *
  * <p>The connections' own queues cannot do this. They drain at different speeds, so at its deadline a write would have
  * left one of them and be in doubt. One that waits here is surely not applied.
@@ -78,7 +78,7 @@ public final class SendWindow implements AdaptiveLimit.Load {
     }
 
     @Override
-    public int underWay() {
+    public int inFlight() {
         return admitted.get();
     }
 

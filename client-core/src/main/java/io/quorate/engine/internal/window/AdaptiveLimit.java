@@ -3,13 +3,13 @@ package io.quorate.engine.internal.window;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many operations may be under way, judged by how long they wait for their quorums. It has three stages.
+ * How many operations may be in flight, judged by how long they wait for their quorums. It has three stages.
  *
  * <ol>
  *   <li><b>Open,</b> while some answers are prompt. It sets no limit, so a slow minority of nodes changes nothing.
  *   <li><b>Bounded,</b> once none is. A pause, a longer route and a slow disk all look like the start of an overload, so the client
  *       keeps its rate. The limit only keeps the load from growing beyond what the nodes have shown that they answer within a timeout.
- *   <li><b>Controlled,</b> once the delay keeps rising, or an operation times out. {@link DelayControl} then shortens the nodes' queues.
+ *   <li><b>Controlled,</b> once the delay keeps rising, or an operation times out. {@link Aimd} then shortens the nodes' queues.
  * </ol>
  *
  * <p><b>Threads.</b> Thread-safe. While it is open, an operation costs a comparison at its start and at its end.
@@ -19,7 +19,7 @@ public final class AdaptiveLimit {
     /** The limit while it is open. */
     public static final int NONE = Integer.MAX_VALUE;
 
-    /** An answer is prompt within this share of the timeout, beyond the usual round trip. */
+    /** An answer is prompt within this share of the timeout, beyond the baseline RTT. */
     private static final int PROMPT_SHARE = 16;
 
     private static final int CHECKS_PER_PROMPT = 8;
@@ -31,7 +31,7 @@ public final class AdaptiveLimit {
         /** The full size of the window. */
         int capacity();
 
-        int underWay();
+        int inFlight();
 
         boolean hasWaiters();
 
@@ -49,6 +49,13 @@ public final class AdaptiveLimit {
         NO_QUORUM
     }
 
+    /** The class comment explains the stages. */
+    enum Stage {
+        OPEN,
+        BOUNDED,
+        CONTROLLED
+    }
+
     /** The client's request timeout, which is the scale of all delays, and whether the limit adapts at all. */
     public record Settings(long timeoutNs, boolean isAdaptive) {
         /** Such a call also fails in a pause that the others outlast. */
@@ -61,19 +68,20 @@ public final class AdaptiveLimit {
     private final int phases;
     private final Load load;
     private final long promptNs;
-    private final UsualDelay usual;
+    private final BaselineRtt baseline;
     private final RecentEnds recent;
     private final DelayTrend trend;
     private final Bound bound;
     private final Shedding shedding;
 
+    private volatile Stage stage = Stage.OPEN;
     private volatile int limit = NONE;
     private volatile long openUntilNs;
     private volatile long nextCheckNs;
     /** The time that a waiter needs for each phase; 0 unless the limit is controlled. */
     private volatile long neededNs;
 
-    private @Nullable DelayControl control;
+    private @Nullable Aimd control;
     private long risenNs;
     private long dipNs;
     private long endedNs;
@@ -89,7 +97,7 @@ public final class AdaptiveLimit {
         this.phases = phases;
         this.load = load;
         this.promptNs = settings.timeoutNs() / PROMPT_SHARE;
-        this.usual = new UsualDelay(promptNs, settings.timeoutNs() / 4, horizonOf(settings.timeoutNs()));
+        this.baseline = new BaselineRtt(promptNs, settings.timeoutNs() / 4, horizonOf(settings.timeoutNs()));
         this.recent = new RecentEnds(horizonOf(settings.timeoutNs()), nowNs);
         this.trend = new DelayTrend(promptNs);
         this.openUntilNs = nowNs;
@@ -123,7 +131,7 @@ public final class AdaptiveLimit {
 
     /** Whether calls wait, or answers are late. */
     public boolean isClusterBehind() {
-        return limit != NONE || load.hasWaiters();
+        return stage != Stage.OPEN || load.hasWaiters();
     }
 
     /** Whether the nodes answer late, and are not just silent. The queues at the start of an overload take a while to drain. */
@@ -140,17 +148,17 @@ public final class AdaptiveLimit {
     }
 
     public boolean isControlled() {
-        return neededNs != 0;
+        return stage == Stage.CONTROLLED;
     }
 
     /** Whether it is controlled, and even the quorum of this operation had to wait. */
     public boolean hasMetQueue(final Flight flight, final long nowNs) {
-        return isControlled() && flight.delayNs(nowNs) > usual.ns() + promptNs / CHECKS_PER_PROMPT;
+        return isControlled() && flight.delayNs(nowNs) > baseline.ns() + promptNs / CHECKS_PER_PROMPT;
     }
 
     /** Whether the end of this phase, which may not be the last, would give too good a picture. */
     public boolean awaitsLastPhase(final Flight flight, final long nowNs) {
-        return isControlled() || (limit != NONE && flight.delayNs(nowNs) < answerDelayNs / 2);
+        return isControlled() || (stage == Stage.BOUNDED && flight.delayNs(nowNs) < answerDelayNs / 2);
     }
 
     /**
@@ -162,7 +170,7 @@ public final class AdaptiveLimit {
             return 0;
         }
         final long delayNs = Math.max(flight.delayNs(nowNs), answerDelayNs);
-        return load.underWay() > 1 ? delayNs + delayNs / 2 : delayNs - delayNs / 4;
+        return load.inFlight() > 1 ? delayNs + delayNs / 2 : delayNs - delayNs / 4;
     }
 
     public Shedding shedding() {
@@ -170,7 +178,7 @@ public final class AdaptiveLimit {
     }
 
     boolean isReduced() {
-        return limit != NONE && limit < load.capacity();
+        return limit < load.capacity();
     }
 
     /** With less time left, an operation might end in doubt. It is 0 unless the limit is controlled. */
@@ -183,23 +191,24 @@ public final class AdaptiveLimit {
         return phases * answerDelayNs;
     }
 
-    /** Comes before an operation of so many keys asks for the limit. {@code startingCount} others have passed, but are not under way yet. */
+    /** Comes before an operation of so many keys asks for the limit. {@code startingCount} others have passed, but are not in flight yet. */
     public void beforeStart(final int weight, final int startingCount, final long nowNs) {
-        if (nowNs - openUntilNs > 0 && settings.isAdaptive() && (!isControlled() || load.underWay() == 0)) {
+        if (nowNs - openUntilNs > 0 && settings.isAdaptive() && (!isControlled() || load.inFlight() == 0)) {
             withoutPromptAnswer(weight, startingCount, nowNs);
         }
     }
 
     private synchronized void withoutPromptAnswer(final int weight, final int startingCount, final long nowNs) {
         tick(nowNs);
-        if (control != null || nowNs - openUntilNs <= 0) {
+        if (isControlled() || nowNs - openUntilNs <= 0) {
             return;
         }
         // So few are no load. A quiet client must keep its full window for a burst.
-        if (load.underWay() <= Bound.LOWEST / 2 && !load.hasWaiters()) {
+        if (load.inFlight() <= Bound.LOWEST / 2 && !load.hasWaiters()) {
             open(nowNs);
-        } else if (limit == NONE) {
-            final int starting = load.underWay() + startingCount + weight;
+        } else if (stage == Stage.OPEN) {
+            stage = Stage.BOUNDED;
+            final int starting = load.inFlight() + startingCount + weight;
             limit = bound.begin(Math.max(starting, recent.count(load.endedCount(), nowNs)), nowNs);
         } else if (bound.isBurst(weight, load.hasWaiters(), nowNs)) {
             // It gets the same chance as from an idle client.
@@ -208,8 +217,9 @@ public final class AdaptiveLimit {
     }
 
     private void open(final long nowNs) {
+        stage = Stage.OPEN;
         limit = NONE;
-        openUntilNs = nowNs + usual.ns() + promptNs;
+        openUntilNs = nowNs + baseline.ns() + promptNs;
         recent.note(load.endedCount(), nowNs);
     }
 
@@ -227,8 +237,8 @@ public final class AdaptiveLimit {
             if (delayNs > promptNs) {
                 lateAnswerNs = nowNs;
             }
-            promptAnswerNs = usual.isPrompt(delayNs) ? nowNs : promptAnswerNs;
-            usual.lowerTo(control == null ? flight.distanceNs(nowNs) : delayNs);
+            promptAnswerNs = baseline.isPrompt(delayNs) ? nowNs : promptAnswerNs;
+            baseline.lowerTo(isControlled() ? delayNs : flight.distanceNs(nowNs));
         }
         endedNs = nowNs;
         final boolean isInTime = end == End.ANSWERED || end == End.FAILED;
@@ -249,16 +259,16 @@ public final class AdaptiveLimit {
 
     private void onAnswer(final Flight flight, final long delayNs, final long nowNs) {
         final DelayTrend.Finding finding = trend.add(flight, delayNs);
-        final boolean holdsCallsBack = limit != NONE && load.hasWaiters() && load.underWay() >= limit / 2;
+        final boolean holdsCallsBack = stage == Stage.BOUNDED && load.hasWaiters() && load.inFlight() >= limit / 2;
         if (!holdsCallsBack) {
-            usual.observe(flight.distanceNs(nowNs), nowNs);
+            baseline.observe(flight.distanceNs(nowNs), nowNs);
         }
-        if (usual.isPrompt(delayNs) && !holdsCallsBack) {
+        if (baseline.isPrompt(delayNs) && !holdsCallsBack) {
             open(nowNs);
             // An answer that is nearly late vouches for a shorter time.
-            openUntilNs = nowNs + usual.ns() + promptNs - Math.max(0, delayNs - usual.ns()) / 2;
+            openUntilNs = nowNs + baseline.ns() + promptNs - Math.max(0, delayNs - baseline.ns()) / 2;
             nextCheckNs = nowNs + promptNs / CHECKS_PER_PROMPT;
-        } else if (limit != NONE) {
+        } else if (stage == Stage.BOUNDED) {
             onAnswerWithinBound(finding, flight, delayNs, nowNs);
         }
     }
@@ -276,13 +286,15 @@ public final class AdaptiveLimit {
         // Not only at a step, or the clients that act first would leave the nodes to the others.
         if (areAllSlow && nowNs - risenNs < settings.timeoutNs() / 2) {
             beginControl(delayNs, nowNs);
-        } else if (finding == DelayTrend.Finding.LEVEL && !usual.isPrompt(delayNs) && bound.ageNs(flight) < delayNs) {
+        } else if (finding == DelayTrend.Finding.LEVEL
+                && !baseline.isPrompt(delayNs)
+                && bound.ageNs(flight) < delayNs) {
             // The first round has shown that the delay does not depend on this client's load.
-            usual.set(delayNs);
+            baseline.set(delayNs);
             open(nowNs);
         } else {
-            // By Little's law, the nodes have served what was under way within this delay.
-            final double proven = (double) flight.underWay() * horizonNs / delayNs / phases;
+            // By Little's law, the nodes have served what was in flight within this delay.
+            final double proven = (double) flight.inFlight() * horizonNs / delayNs / phases;
             limit = bound.approach(proven, flight.weight());
         }
     }
@@ -300,10 +312,11 @@ public final class AdaptiveLimit {
 
     private void beginControl(final long delayNs, final long nowNs) {
         shedding.onControl(nowNs);
-        usual.lowerTo(settings.timeoutNs() / 4);
-        control = new DelayControl(settings.timeoutNs(), usual, load.underWay(), delayNs, nowNs);
+        baseline.lowerTo(settings.timeoutNs() / 4);
+        control = new Aimd(settings.timeoutNs(), baseline, load.inFlight(), delayNs, nowNs);
         pressedNs = nowNs;
         follow(control);
+        stage = Stage.CONTROLLED;
     }
 
     private boolean showsOverload(final End end, final Flight flight, final long delayNs, final long nowNs) {
@@ -313,15 +326,20 @@ public final class AdaptiveLimit {
         final boolean isHurried =
                 settings.isHurried(flight.timeoutNs()) && Math.min(silenceNs, nowNs - openUntilNs) < timeoutNs;
         final boolean areOthersPrompt = nowNs - promptAnswerNs < timeoutNs / 2;
-        final boolean hasLoad = load.underWay() >= Bound.LOWEST || load.hasWaiters();
-        return limit != NONE && hasLoad && !usual.isPrompt(delayNs) && !isOutage && !isHurried && !areOthersPrompt;
+        final boolean hasLoad = load.inFlight() >= Bound.LOWEST || load.hasWaiters();
+        return stage == Stage.BOUNDED
+                && hasLoad
+                && !baseline.isPrompt(delayNs)
+                && !isOutage
+                && !isHurried
+                && !areOthersPrompt;
     }
 
     private boolean isPressing() {
-        return load.hasWaiters() && load.underWay() >= limit - 1;
+        return load.hasWaiters() && load.inFlight() >= limit - 1;
     }
 
-    private void follow(final DelayControl present) {
+    private void follow(final Aimd present) {
         limit = present.limit();
         neededNs = present.neededNs();
     }
@@ -331,7 +349,7 @@ public final class AdaptiveLimit {
         if (control != null && nowNs - endedNs > settings.timeoutNs() && isPressing()) {
             // Only calls with a longer timeout can hang for so long. They must not keep all others out.
             endedNs = nowNs;
-            control.raiseTo(load.underWay() + 1);
+            control.raiseTo(load.inFlight() + 1);
             follow(control);
         }
         // While some answers are still slow, this client may only have had luck with its connections.

@@ -27,7 +27,7 @@ final class DelayTrend {
     // The first of the answers that have all had about the same delay.
     private long levelDelayNs;
     private long levelSentNs;
-    private int levelUnderWay = Integer.MAX_VALUE;
+    private int levelInFlight = Integer.MAX_VALUE;
 
     DelayTrend(final long stepNs) {
         this.stepNs = stepNs;
@@ -66,16 +66,16 @@ final class DelayTrend {
     private boolean addToLevel(final Flight flight, final long delayNs) {
         // An earlier phase goes unreported if it was much quicker.
         final boolean isUneven = flight.hasEarlierPhase() || Math.abs(delayNs - levelDelayNs) > stepNs / 2;
-        if (isUneven || flight.underWay() <= levelUnderWay) {
+        if (isUneven || flight.inFlight() <= levelInFlight) {
             levelDelayNs = delayNs;
             levelSentNs = flight.sentNs();
-            levelUnderWay = flight.underWay();
+            levelInFlight = flight.inFlight();
             return false;
         }
         if (flight.sentNs() - levelSentNs < stepNs / TOGETHER_SHARE) {
             // The keys of one batch are one load, not a rising one.
-            levelUnderWay = flight.underWay();
+            levelInFlight = flight.inFlight();
         }
-        return flight.underWay() > LEVEL_LOAD_FACTOR * levelUnderWay && flight.sentNs() - levelSentNs >= stepNs / 2;
+        return flight.inFlight() > LEVEL_LOAD_FACTOR * levelInFlight && flight.sentNs() - levelSentNs >= stepNs / 2;
     }
 }

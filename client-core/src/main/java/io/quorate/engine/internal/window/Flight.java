@@ -10,16 +10,16 @@ public final class Flight {
     private long sentNs;
     private long timeoutNs;
     private int weight;
-    private int underWay;
+    private int inFlight;
     private long bytes;
     private long earlierPhaseNs;
 
-    /** The weight is the number of its keys. {@code newUnderWay} includes them. */
-    public void begin(final long nowNs, final long newTimeoutNs, final int newWeight, final int newUnderWay) {
+    /** The weight is the number of its keys. {@code newInFlight} includes them. */
+    public void begin(final long nowNs, final long newTimeoutNs, final int newWeight, final int newInFlight) {
         sentNs = nowNs;
         timeoutNs = newTimeoutNs;
         weight = newWeight;
-        underWay = newUnderWay;
+        inFlight = newInFlight;
         bytes = 0;
     }
 
@@ -67,7 +67,7 @@ public final class Flight {
         return weight;
     }
 
-    public int underWay() {
-        return underWay;
+    public int inFlight() {
+        return inFlight;
     }
 }

@@ -117,7 +117,7 @@ final class BatchBugs {
             bug(
                     "WINDOW_COUNTS_CHUNKS",
                     script(BatchScriptsTest.class, "shouldSendNoMoreThanTheWindowWhenBatchesPileUp"),
-                    in("ChunkSlot", "window.tryEnter(weight)", "window.tryEnter(1)")),
+                    in("Permit", "window.tryEnter(keys)", "window.tryEnter(1)")),
             bug(
                     "LINGERING_COUNTS_CHUNKS",
                     script(BatchScriptsTest.class, "shouldBoundAndEndItsLingeringWhenAReplicaIsSilent"),

@@ -1,11 +1,11 @@
 package io.quorate.engine.internal.window;
 
 /** How long an answer takes without a queue. It falls at once, and rises only to a delay that stays level. One thread at a time changes it. */
-final class UsualDelay {
+final class BaselineRtt {
     private final long toleranceNs;
     private final long highestObservedNs;
     private final long periodNs;
-    private volatile long usualNs;
+    private volatile long rttNs;
 
     private boolean hasPeriod;
     private long periodBeganNs;
@@ -13,28 +13,28 @@ final class UsualDelay {
     private long highestInPeriodNs;
 
     /** A queue that grows slowly looks level too, so {@link #observe} believes no more than {@code highestObservedNs}. */
-    UsualDelay(final long toleranceNs, final long highestObservedNs, final long periodNs) {
+    BaselineRtt(final long toleranceNs, final long highestObservedNs, final long periodNs) {
         this.toleranceNs = toleranceNs;
         this.highestObservedNs = highestObservedNs;
         this.periodNs = periodNs;
     }
 
     long ns() {
-        return usualNs;
+        return rttNs;
     }
 
     boolean isPrompt(final long delayNs) {
-        return delayNs <= usualNs + toleranceNs;
+        return delayNs <= rttNs + toleranceNs;
     }
 
     void lowerTo(final long delayNs) {
-        if (delayNs < usualNs) {
+        if (delayNs < rttNs) {
             set(delayNs);
         }
     }
 
     void set(final long delayNs) {
-        usualNs = delayNs;
+        rttNs = delayNs;
     }
 
     void observe(final long delayNs, final long nowNs) {
@@ -44,7 +44,7 @@ final class UsualDelay {
             return;
         }
         if (hasPeriod && highestInPeriodNs <= lowestInPeriodNs + toleranceNs) {
-            set(Math.max(usualNs, Math.min(lowestInPeriodNs, highestObservedNs)));
+            set(Math.max(rttNs, Math.min(lowestInPeriodNs, highestObservedNs)));
         }
         hasPeriod = true;
         periodBeganNs = nowNs;

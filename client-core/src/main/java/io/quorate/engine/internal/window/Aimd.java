@@ -6,8 +6,8 @@ package io.quorate.engine.internal.window;
  *
  * <p><b>Threads.</b> Under the lock of its {@link AdaptiveLimit}.
  */
-final class DelayControl {
-    /** The goal is this share of the timeout, beyond the usual round trip. */
+final class Aimd {
+    /** The goal is this share of the timeout, beyond the baseline RTT. */
     private static final int QUEUE_SHARE = 8;
     /** Below this share of the allowed queue, the limit doubles in each round. */
     private static final int IDLE_SHARE = 4;
@@ -30,7 +30,7 @@ final class DelayControl {
     private static final int SHARE_ANSWERS = 32;
 
     private final long queueNs;
-    private final UsualDelay usual;
+    private final BaselineRtt baseline;
     private final long beganNs;
     private double limit;
     private double meanNs;
@@ -47,16 +47,15 @@ final class DelayControl {
     private int idleAloneCount;
     private long lowestAloneNs = Long.MAX_VALUE;
 
-    DelayControl(
-            final long timeoutNs, final UsualDelay usual, final int underWay, final long delayNs, final long nowNs) {
+    Aimd(final long timeoutNs, final BaselineRtt baseline, final int inFlight, final long delayNs, final long nowNs) {
         this.queueNs = Math.max(1, timeoutNs / QUEUE_SHARE);
-        this.usual = usual;
+        this.baseline = baseline;
         this.beganNs = nowNs;
         this.lateNs = nowNs;
         // Only this cut follows the delay. If later ones did, a client that meets the rest of this queue would fall far
         // behind the others.
-        this.limit = underWay * Math.min(1, (double) goalNs() / delayNs);
-        this.meanNs = (double) usual.ns();
+        this.limit = inFlight * Math.min(1, (double) goalNs() / delayNs);
+        this.meanNs = (double) baseline.ns();
         cut((double) delayNs, nowNs);
     }
 
@@ -70,7 +69,7 @@ final class DelayControl {
     }
 
     private long goalNs() {
-        return usual.ns() + Math.max(queueNs, usual.ns() / 2);
+        return baseline.ns() + Math.max(queueNs, baseline.ns() / 2);
     }
 
     /** Returns whether the operation was late because of a queue. */
@@ -108,11 +107,11 @@ final class DelayControl {
 
     /** A limit far above the load is untested. At a small one, each further operation adds much delay. */
     private boolean isInUse(final Flight flight) {
-        return limit < Math.max(2, 2 * flight.underWay() - 1);
+        return limit < Math.max(2, 2 * flight.inFlight() - 1);
     }
 
     private boolean isIdle(final double delayNs) {
-        return (delayNs - usual.ns()) * IDLE_SHARE < (double) queueNs;
+        return (delayNs - baseline.ns()) * IDLE_SHARE < (double) queueNs;
     }
 
     private void cut(final double delayNs, final long nowNs) {
@@ -121,7 +120,7 @@ final class DelayControl {
         drainedNs = nowNs + (long) delayNs;
     }
 
-    /** The usual delay may be a queue too, so fast growth stops short of the goal. */
+    /** The baseline RTT may be a queue too, so fast growth stops short of the goal. */
     private void raise(final int weight, final double delayNs, final long nowNs) {
         forgetAlone();
         final double headroom = Math.max(0, goalNs() / Math.max(1, delayNs) - 1);
@@ -141,7 +140,7 @@ final class DelayControl {
             if (idleAloneCount >= LATE_ALONE) {
                 hasSlowKeys = true;
             } else if (isAnswered) {
-                usual.set(lowestAloneNs);
+                baseline.set(lowestAloneNs);
             }
             forgetAlone();
         }
