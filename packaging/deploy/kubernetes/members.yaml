@@ -21,7 +21,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: init
-          image: quorate:0.8.0
+          image: quorate:0.9.0
           args:
             - cluster
             - init

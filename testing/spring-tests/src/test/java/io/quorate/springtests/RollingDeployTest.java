@@ -43,6 +43,12 @@ class RollingDeployTest {
 
     @Test
     @Tag("old-releases")
+    void shouldShareSessionsAndLocksWhenOneInstanceIsOfReleaseSeven(@TempDir final Path folder) throws Exception {
+        deployBeside("f627b7be", folder, RollingDeployTest::shareZoneAndIndex);
+    }
+
+    @Test
+    @Tag("old-releases")
     void shouldShareSessionsAndLocksWhenOneInstanceIsOfReleaseSix(@TempDir final Path folder) throws Exception {
         deployBeside("5eec3532", folder, RollingDeployTest::shareZoneAndIndex);
     }

@@ -74,6 +74,12 @@ record Release(String name) {
         return all().indexOf(this) >= all().indexOf(new Release("f627b7be"));
     }
 
+    /** From release 8 on, a change of members may wait before it publishes. */
+    static List<Release> sinceWaitingChanges() {
+        final List<Release> all = all();
+        return all.subList(all.indexOf(new Release("0a5f0017")), all.size());
+    }
+
     Path jar() {
         return Path.of(System.getProperty(BUILT), name, "lib", "quorate.jar");
     }

@@ -38,6 +38,7 @@ class ReleasedDataIT {
 
     private static final String RELEASES = "io.quorate.system.release.Release#withStoredData";
     private static final String SINCE_PURGE_FLOORS = "io.quorate.system.release.Release#sincePurgeFloors";
+    private static final String SINCE_WAITING_CHANGES = "io.quorate.system.release.Release#sinceWaitingChanges";
     private static final Duration START_LIMIT = Duration.ofMinutes(1);
     private static final String PATIENT = " --timeout 20s --dial-timeout 20s";
     private static final Duration LEASE_TTL = Duration.ofHours(1);
@@ -223,6 +224,40 @@ class ReleasedDataIT {
                         ExitCode.USAGE, "cluster restore --dry-run", reset.resolve("data"), reset.resolve("before"))
                 .err();
         assertTrue(refusal.contains("is from before a 'quorate cluster reset-clock'"), refusal);
+    }
+
+    @ParameterizedTest
+    @MethodSource(SINCE_WAITING_CHANGES)
+    void shouldFinishTheChangeAndKeepTheKeysWhenAReleaseHasLeftItWaiting(final Release release) throws Exception {
+        assertWaitingChangeEnds(release, "resume", 2);
+    }
+
+    @ParameterizedTest
+    @MethodSource(SINCE_WAITING_CHANGES)
+    void shouldTakeTheChangeBackWhenAReleaseHasLeftItWaiting(final Release release) throws Exception {
+        assertWaitingChangeEnds(release, "rollback", 1);
+    }
+
+    /** Ends what {@code waiting_change} of packaging/dist/make-fixtures has begun. */
+    private void assertWaitingChangeEnds(final Release release, final String command, final int weight)
+            throws Exception {
+        final Path waiting = release.unpack(temp).resolve("waiting");
+        final String member = Files.readString(waiting.resolve("member.txt")).strip();
+        final Path ringFile = waiting.resolve("ring.json");
+        try (NodeServer node = onData(waiting).advertise(member).start()) {
+            node.awaitReady(START_LIMIT);
+            final String options = " --target " + node.address() + " --ring";
+            final String status = Commands.expect(ExitCode.OK, "cluster status" + options, "file:" + ringFile)
+                    .out();
+            assertTrue(status.contains("weight of " + member + " from 1 to 2, with nothing published"), status);
+
+            Commands.expect(ExitCode.OK, "cluster " + command + options, "file:" + ringFile);
+
+            final String ring = Files.readString(ringFile);
+            assertTrue(ring.contains("\"weight\": " + weight) && !ring.contains("formerMembers"), ring);
+            assertFalse(Files.exists(waiting.resolve("ring.json.waiting")));
+            assertEquals("kept", get(ExitCode.OK, node.address(), "before-change"));
+        }
     }
 
     /** The builder that {@code quorate node} fills in too. */
