@@ -89,7 +89,7 @@ public record EngineConfig(
      *
      * @param adopted the settings that it takes from the cluster
      * @param inBackground whether it tries for ever, while callers already have the client
-     * @param allowsSlowRing whether a node may take longer than the attempt timeout to tell its ring
+     * @param allowsSlowRing whether a refresh waits for the default attempt timeout, even if the client's is shorter
      * @param watchesSpace whether it goes on asking every member for its space. The simulation does not, since more
      *     messages would give its seeds other runs
      */

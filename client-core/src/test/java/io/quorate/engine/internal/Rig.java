@@ -109,10 +109,18 @@ final class Rig implements AutoCloseable {
     }
 
     Rig maxRetries(final int maxRetries) {
+        return attempts(timing.attemptTimeoutNs(), maxRetries);
+    }
+
+    Rig attemptTimeout(final long timeoutNs) {
+        return attempts(timeoutNs, timing.maxRetries());
+    }
+
+    private Rig attempts(final long timeoutNs, final int maxRetries) {
         timing = new EngineConfig.Timing(
                 timing.dialTimeoutNs(),
                 timing.requestTimeoutNs(),
-                timing.attemptTimeoutNs(),
+                timeoutNs,
                 maxRetries,
                 timing.backoffBaseNs(),
                 timing.backoffCapNs(),

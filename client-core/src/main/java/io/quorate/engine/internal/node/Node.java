@@ -54,6 +54,7 @@ public final class Node {
     private final NodeClock clock;
     private final ReadSpeed readSpeed = new ReadSpeed();
     private final ReadSpeed largeValueSpeed = new ReadSpeed();
+    private final RingRoundTrip ringRoundTrip = new RingRoundTrip();
     private final NodeAddresses addresses = new NodeAddresses();
     private volatile NodeDescriptor descriptor;
     /** Replaced only by the timer thread, under this object's lock. */
@@ -97,6 +98,11 @@ public final class Node {
     private volatile @Nullable String lastProblem = "not connected yet";
     /** Whether the first ring request on this connection has ended, and why it failed, if it did. */
     private volatile boolean ringAnswered;
+
+    /** Whether probes begin at {@link #firstRingDueNs} if the first ring request has not ended by then. */
+    private volatile boolean watchesFirstRing;
+
+    private volatile long firstRingDueNs;
 
     private volatile @Nullable String ringProblem;
     private volatile @Nullable NodeSpace space;
@@ -281,6 +287,10 @@ public final class Node {
         return largeValueSpeed;
     }
 
+    public RingRoundTrip ringRoundTrip() {
+        return ringRoundTrip;
+    }
+
     /** The roster number of the peer that {@link #send} sends to. */
     public int roster() {
         final Node before = former;
@@ -301,6 +311,27 @@ public final class Node {
     public void askLater() {
         rosterRequests.incrementAndGet();
         probes.planSoon();
+    }
+
+    /** The first ring request of a connection has a long timeout. If it is lost, the node must not stay unused for that long. */
+    public void probeAgainUnlessAnsweredWithin(final long periodNs) {
+        if (!ringAnswered) {
+            firstRingDueNs = env.nowNs() + periodNs;
+            watchesFirstRing = true;
+            env.wakeAt(firstRingDueNs);
+        }
+    }
+
+    private void watchFirstRing(final long nowNs) {
+        if (!connected || ringAnswered) {
+            return;
+        }
+        if (firstRingDueNs - nowNs > 0) {
+            env.wakeAt(firstRingDueNs);
+        } else {
+            watchesFirstRing = false;
+            probes.planSoon();
+        }
     }
 
     /** The peer at the present address is trusted: the former one is not needed any more. It is certain if it has told the very history of the cluster. */
@@ -389,6 +420,10 @@ public final class Node {
                 && !connection().wasHeardWithin(periodNs);
     }
 
+    public boolean hasAnsweredSince(final long instantNs) {
+        return health.hasSucceededSince(instantNs);
+    }
+
     public NodeRecovery recovery() {
         return recovery;
     }
@@ -464,6 +499,9 @@ public final class Node {
         if (hasOffer && !closed) {
             takeOffer(nowNs);
         }
+        if (watchesFirstRing && !closed) {
+            watchFirstRing(nowNs);
+        }
         if (closed || !probes.takeDue(nowNs, connected)) {
             return;
         }
@@ -473,10 +511,10 @@ public final class Node {
         if (!connected) {
             // A dial without a reported outcome by then counts as failed too.
             dial(probes.failures() + (probes.isDialling() ? 1 : 0));
-        } else if (isUnhealthy() || rosterRequests.get() > 0 || (!trust.isOpen() && ringAnswered)) {
+        } else if (isUnhealthy() || rosterRequests.get() > 0 || !trust.isOpen()) {
             metrics.increment(Counter.PROBES);
             probes.planNext();
-            rings.ask(this);
+            rings.probe(this);
         }
     }
 
@@ -667,6 +705,7 @@ public final class Node {
             isReliable = by.connection.isReliable();
             everConnected = true;
             ringAnswered = false;
+            watchesFirstRing = false;
             space = null;
             connected = true;
         }

@@ -32,6 +32,9 @@ public interface RingWatcher {
     /** Asks one node for its ring state. The answer shows that the node is alive, and whether the ring is current. */
     void ask(Node node);
 
+    /** Like {@link #ask}, but the node may take the dial timeout to answer. */
+    void probe(Node node);
+
     /** Schedules a refresh as soon as the minimum gap allows. */
     void refreshSoon();
 

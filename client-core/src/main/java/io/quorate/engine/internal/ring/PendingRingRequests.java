@@ -13,7 +13,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingRingRequests {
 
-    record Request(boolean partOfRefresh, long askedNs) {}
+    enum Purpose {
+        /** The next refresh waits for it. */
+        REFRESH,
+        /** It asks one node for news, such as a ring that operations wait for. */
+        NEWS,
+        /** It finds out who a peer is, or whether it answers at all. It has the dial timeout. */
+        PROBE
+    }
+
+    record Request(Purpose purpose, long askedNs) {
+        boolean partOfRefresh() {
+            return purpose == Purpose.REFRESH;
+        }
+    }
 
     /** By correlation id. */
     private final Map<Long, Request> pending = new HashMap<>();
@@ -23,11 +36,11 @@ final class PendingRingRequests {
     private boolean usable;
 
     /** Registers a request and returns its correlation id. All requests of a refresh are registered before the first one is sent. */
-    long enter(final boolean partOfRefresh, final long nowNs) {
+    long enter(final Purpose purpose, final long nowNs) {
         final long correlationId = Correlation.background(++sequence);
         // First, because a refresh would never end if it counted a request that memory ran out for.
-        pending.put(correlationId, new Request(partOfRefresh, nowNs));
-        if (partOfRefresh) {
+        pending.put(correlationId, new Request(purpose, nowNs));
+        if (purpose == Purpose.REFRESH) {
             usable &= ofRefresh > 0;
             ofRefresh++;
         }

@@ -11,6 +11,7 @@ import io.quorate.engine.internal.node.RingWatcher;
 import io.quorate.engine.internal.node.StoreId;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.ring.PendingRingRequests.Purpose;
 import io.quorate.engine.internal.window.Overload;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.ErrorDetails;
@@ -73,7 +74,7 @@ public final class RingManager implements RingWatcher {
     private volatile @Nullable Node preferred;
 
     /** A ring request, ready to be sent. */
-    private record Ask(Node node, long correlationId) {}
+    private record Ask(Node node, Purpose purpose, long correlationId) {}
 
     /**
      * Creates a manager; {@link #start} starts it.
@@ -129,7 +130,8 @@ public final class RingManager implements RingWatcher {
 
     @Override
     public void onConnected(final Node node) {
-        ask(node);
+        probe(node);
+        node.probeAgainUnlessAnsweredWithin(usualTimeoutNs());
         finishStart(env.nowNs());
     }
 
@@ -167,16 +169,21 @@ public final class RingManager implements RingWatcher {
 
     @Override
     public void ask(final Node node) {
-        final long correlationId;
-        synchronized (this) {
-            correlationId = asks.enter(false, env.nowNs());
-        }
-        send(new Ask(node, correlationId));
+        send(enter(node, Purpose.NEWS));
+    }
+
+    @Override
+    public void probe(final Node node) {
+        send(enter(node, Purpose.PROBE));
+    }
+
+    private synchronized Ask enter(final Node node, final Purpose purpose) {
+        return new Ask(node, purpose, asks.enter(purpose, env.nowNs()));
     }
 
     private void send(final Ask ask) {
         final ReplicaConnection connection = ask.node().connection();
-        final long deadlineNs = env.nowNs() + ringTimeoutNs();
+        final long deadlineNs = env.nowNs() + timeoutNs(ask);
         String problem = "the request for its ring could not be sent";
         try {
             if (connection.send(ask.correlationId(), RingRequest.INSTANCE, deadlineNs) == ReplicaConnection.ACCEPTED) {
@@ -193,17 +200,24 @@ public final class RingManager implements RingWatcher {
         }
     }
 
-    private long ringTimeoutNs() {
+    /** A probe may wait long, since it holds up no refresh, and the next probe does not wait for its end. */
+    private long timeoutNs(final Ask ask) {
+        final long dialNs = config.timing().dialTimeoutNs();
+        return Math.max(
+                usualTimeoutNs(),
+                ask.purpose() == Purpose.PROBE
+                        ? dialNs
+                        : Math.min(dialNs, ask.node().ringRoundTrip().timeoutNs()));
+    }
+
+    /** The time within which a node that is near and healthy tells its ring. */
+    private long usualTimeoutNs() {
         final EngineConfig.Timing timing = config.timing();
         if (overload.isControlled()) {
             return Math.max(timing.requestTimeoutNs(), EngineConfig.Timing.DEFAULT.attemptTimeoutNs());
         }
-        if (!config.start().allowsSlowRing()) {
-            return timing.attemptTimeoutNs();
-        }
-        // A short request timeout, or a cold JVM, must not keep the client from its ring.
-        return Math.max(
-                EngineConfig.Timing.DEFAULT.attemptTimeoutNs(), topology.get() == null ? timing.dialTimeoutNs() : 0);
+        // A short request timeout must not keep the client from its ring.
+        return (config.start().allowsSlowRing() ? EngineConfig.Timing.DEFAULT : timing).attemptTimeoutNs();
     }
 
     @Override
@@ -258,7 +272,7 @@ public final class RingManager implements RingWatcher {
             }
             if (isRingWanted && toAsk.isEmpty()) {
                 toAsk = members.someConnected(null).stream()
-                        .map(node -> new Ask(node, asks.enter(false, env.nowNs())))
+                        .map(node -> enter(node, Purpose.NEWS))
                         .toList();
             }
             isRingWanted = false;
@@ -286,10 +300,10 @@ public final class RingManager implements RingWatcher {
         preferred = null;
         final List<Node> asked = members.someConnected(first);
         for (final Node node : asked) {
-            toAsk.add(new Ask(node, asks.enter(true, env.nowNs())));
+            toAsk.add(enter(node, Purpose.REFRESH));
         }
         for (final Node node : spaces.takeDue(members.all(), asked, nowNs)) {
-            toAsk.add(new Ask(node, asks.enter(false, env.nowNs())));
+            toAsk.add(enter(node, Purpose.NEWS));
         }
         if (toAsk.isEmpty()) {
             trust.refreshFailed("no node is connected", false);
@@ -311,11 +325,12 @@ public final class RingManager implements RingWatcher {
             metrics.increment(Counter.STRAY_REPLIES);
             return;
         }
+        final long nowNs = env.nowNs();
+        final boolean isUnusuallySlow = node.ringRoundTrip().answered(request.askedNs(), nowNs, usualTimeoutNs());
         String problem;
         try {
             final RingState state = RingStateCodec.decode(reply.bytes(), reply.valueOffset(), reply.valueLength());
             node.reported(state);
-            final long nowNs = env.nowNs();
             node.clock().heard(reply.nodeWallMs(), nowNs, nowNs - request.askedNs());
             problem = adopt(node, state, new StoreId(reply.incarnationHigh(), reply.incarnationLow()));
         } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
@@ -328,6 +343,9 @@ public final class RingManager implements RingWatcher {
         // Record the answer after the ring is adopted, because only now may operations be sent to the node.
         node.answered(env.nowNs());
         ended(node, request.partOfRefresh(), problem);
+        if (isUnusuallySlow) {
+            probeIfConnected(node);
+        }
     }
 
     @Override
@@ -337,10 +355,27 @@ public final class RingManager implements RingWatcher {
             metrics.increment(Counter.STRAY_REPLIES);
             return;
         }
+        final boolean isTimeout = code == ReplicaListener.CODE_DEADLINE;
+        final boolean isProbe = request.purpose() == Purpose.PROBE;
+        if (isTimeout && isProbe && node.hasAnsweredSince(request.askedNs())) {
+            // It was lost, and that says nothing about the node any more.
+            return;
+        }
         if (code != ReplicaListener.CODE_OVERLOADED) {
             node.failed(detail);
         }
         ended(node, request.partOfRefresh(), detail == null ? "it did not answer, failure code " + code : detail);
+        // An unhealthy node is probed anyway.
+        if (isTimeout && !isProbe && !node.isUnhealthy()) {
+            probeIfConnected(node);
+        }
+    }
+
+    /** Finds out whether a node is further away than its timeout allows. */
+    private void probeIfConnected(final Node node) {
+        if (node.isConnected()) {
+            probe(node);
+        }
     }
 
     public synchronized List<Node> nodes() {
