@@ -75,11 +75,11 @@ final class AtomicBugs {
             // Answers.
             bug(
                     "FAILURE_WITHOUT_ACCEPT",
-                    seed("atomicWithoutLoopsAndQueues", 76),
+                    seed("atomicWithoutLoopsAndQueues", 108),
                     answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
             bug(
                     "SUCCESS_WITHOUT_ACCEPT",
-                    seed("atomicWithoutLoopsAndQueues", 314),
+                    seed("atomicWithoutLoopsAndQueues", 349),
                     answersAtOnce("!attempt.isListed() && listed != null")),
             bug(
                     "FAILURE_FROM_CACHE",
@@ -103,7 +103,7 @@ final class AtomicBugs {
                     in("Proposer", "if (lineage.lists(open.get(i).version()))", "if (false)")),
             bug(
                     "FLOOR_IGNORED",
-                    seed("atomicWithoutLoopsAndQueues", 465),
+                    seed("atomicWithoutLoopsAndQueues", 510),
                     in("Lineage", "return !asked.isEmpty() &&", "return false &&")),
             bug(
                     "ONLY_LAST_ATTEMPT_REMEMBERED",
@@ -161,7 +161,7 @@ final class AtomicBugs {
                     in("OwnClaim", "AtomicStates.afterExpiry(chosen.step())", "chosen.step()")),
             bug(
                     "LOST_RELEASE_COUNTS",
-                    seed("atomicWithoutLoopsAndQueues", 597),
+                    seed("atomicWithoutLoopsAndQueues", 803),
                     in(
                             "Proposer",
                             "if (!answered.isWon())",

@@ -25,20 +25,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlantedBugTest {
 
     private static final int SEEDS = 200;
-    private static final int LOST_WRITE_SEED = 103;
+    private static final int LOST_WRITE_SEED = 213;
 
     /** Where the search for a rare bug begins. */
     private static final Map<PlantedBug, Integer> FIRST_SEEDS = Map.ofEntries(
-            Map.entry(PlantedBug.NO_FENCE, 53),
+            Map.entry(PlantedBug.NO_FENCE, 20),
             Map.entry(PlantedBug.FENCE_AFTER_PULL, 28),
             Map.entry(PlantedBug.OLD_ACKS_COUNT, 14),
-            Map.entry(PlantedBug.EPOCH_NOT_FENCED, 106),
+            Map.entry(PlantedBug.EPOCH_NOT_FENCED, 149),
             Map.entry(PlantedBug.MOVE_NOT_AWAITED, 21),
-            Map.entry(PlantedBug.DRIVERS_UNCHECKED, 33),
+            Map.entry(PlantedBug.DRIVERS_UNCHECKED, 372),
             Map.entry(PlantedBug.PURGE_UNCONFIRMED, 23),
-            Map.entry(PlantedBug.UNCONFIRMED_GETS, 26),
+            Map.entry(PlantedBug.UNCONFIRMED_GETS, 68),
+            Map.entry(PlantedBug.EVENTUAL_WITH_REPAIR, 30),
             Map.entry(PlantedBug.JOIN_BY_OLD_RING, 26),
-            Map.entry(PlantedBug.UNASKED_REPLICA_CONFIRMS, 15),
+            Map.entry(PlantedBug.UNASKED_REPLICA_CONFIRMS, 36),
             Map.entry(PlantedBug.ACK_BEFORE_SYNC, 75),
             Map.entry(PlantedBug.READ_BEFORE_SYNC, 17),
             Map.entry(PlantedBug.NEW_MEMBERS_ALONE, 11),
