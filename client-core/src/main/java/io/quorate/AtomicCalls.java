@@ -6,6 +6,7 @@ import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.atomic.LeaseValue;
+import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.InDoubtException;
@@ -261,10 +262,13 @@ record AtomicCalls(
     private <T> CallFuture<T> begin(
             final byte[] key, final byte @Nullable [] value, final Change change, final Caller<T> caller) {
         final AtomicCall first = engine().change(key, value, change, timeoutNs(), caller);
-        caller.call = caller.admissionState() == WaitingCaller.AdmissionState.DEFERRED
-                ? calls.gate().retry(caller, first.bytes(), timeoutNs(), leftNs -> engine().change(
-                                key, value, change, leftNs, caller))
-                : first;
+        if (caller.admissionState() == WaitingCaller.AdmissionState.DEFERRED) {
+            final Caller<T> deferred = new DeferredCaller<>(caller);
+            caller.call = calls.gate().retry(deferred, first.bytes(), timeoutNs(), leftNs -> engine().change(
+                            key, value, change, leftNs, deferred));
+        } else {
+            caller.call = first;
+        }
         caller.future.onAbort(caller);
         return caller.future;
     }
@@ -322,6 +326,27 @@ record AtomicCalls(
         @Override
         public SpaceShare share() {
             return share;
+        }
+    }
+
+    /** Takes the place of a caller that has to wait for capacity, so that its error counts that wait too. */
+    private final class DeferredCaller<T> extends Caller<T> {
+        private final @Nullable SpaceShare share;
+        private final long calledNs = calls.env().nowNs();
+
+        DeferredCaller(final Caller<T> first) {
+            super(first.future, first.reader);
+            this.share = first.share();
+        }
+
+        @Override
+        public @Nullable SpaceShare share() {
+            return share;
+        }
+
+        @Override
+        public void onError(final QuorateException error) {
+            super.onError(WaitedTime.restate(error, calls.env().nowNs() - calledNs));
         }
     }
 

@@ -126,7 +126,7 @@ public final class AtomicBatch<T, R> extends Batch<T, R> {
         public void onError(final QuorateException error) {
             Throwable fault = null;
             try {
-                keyFailed(index, error);
+                keyFailed(this, index, error);
             } catch (final Throwable e) {
                 fault = e;
             }

@@ -8,6 +8,7 @@ import io.quorate.engine.internal.OpenBatches;
 import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.TraceSource;
+import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
 import io.quorate.engine.internal.window.Progress;
 import io.quorate.error.ErrorDetails;
@@ -397,7 +398,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
     // ---- results
 
-    final void keyFailed(final int index, final QuorateException error) {
+    final void keyFailed(final Member member, final int index, final QuorateException ofOperation) {
+        final QuorateException error =
+                WaitedTime.restate(ofOperation, calls.env().nowNs() - member.calledNs);
         if (error.outcome() == Outcome.INDETERMINATE) {
             mayHaveApplied = true;
         }
@@ -483,6 +486,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
         /** In the {@link BatchWindow}. */
         int lastNumber;
+
+        /** When its timeout began: with the batch, unless each key has its own. */
+        long calledNs = deadlineNs - timeout.ns();
 
         long bytes;
 
@@ -579,7 +585,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
                     trace.onEnd(failure);
                 }
                 if (failure != null) {
-                    keyFailed(index, failure);
+                    keyFailed(this, index, failure);
                 }
                 onEnded(1, error == null ? 1 : 0, failure == null ? error : null);
             });

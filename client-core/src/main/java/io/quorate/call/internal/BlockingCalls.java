@@ -1,6 +1,7 @@
 package io.quorate.call.internal;
 
 import io.quorate.engine.internal.DecisionHandler;
+import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
@@ -14,6 +15,8 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,14 +83,14 @@ public record BlockingCalls(Calls calls, long marginNs) {
         check(what);
         boolean hasPermit = calls.pacing().tryBegin();
         try {
-            long leftNs = timeoutNs;
-            if (!hasPermit) {
-                final long startNs = calls.env().nowNs();
-                hasPermit = calls.pacing().await(timeoutNs);
-                check(what);
-                leftNs -= calls.env().nowNs() - startNs;
+            if (hasPermit) {
+                return callNow(what, kind, key, value, wantPrevious, timeoutNs, timeoutNs, reader);
             }
-            return callNow(what, kind, key, value, wantPrevious, leftNs, reader);
+            final long calledNs = calls.env().nowNs();
+            hasPermit = calls.pacing().await(timeoutNs);
+            check(what);
+            final long leftNs = timeoutNs - (calls.env().nowNs() - calledNs);
+            return afterWait(calledNs, () -> callNow(what, kind, key, value, wantPrevious, timeoutNs, leftNs, reader));
         } finally {
             if (hasPermit) {
                 calls.pacing().end();
@@ -102,21 +105,31 @@ public record BlockingCalls(Calls calls, long marginNs) {
             final byte[] value,
             final boolean wantPrevious,
             final long timeoutNs,
+            final long leftNs,
             final ResultReader<T> reader) {
         final BlockingCall<T> call = new BlockingCall<>(reader, calls.env());
-        if (timeoutNs <= 0) {
+        if (leftNs <= 0) {
             call.admissionState(WaitingCaller.AdmissionState.TOO_LATE);
         }
-        long token = calls.begin(kind, key, value, wantPrevious, timeoutNs, BlockingCall.HANDLER, call);
-        if (call.admissionState() == WaitingCaller.AdmissionState.DEFERRED) {
-            token = calls.gate()
-                    .retry(
-                            call,
-                            (long) key.length + value.length,
-                            timeoutNs,
-                            leftNs -> calls.begin(kind, key, value, wantPrevious, leftNs, BlockingCall.HANDLER, call));
+        final long token = calls.begin(kind, key, value, wantPrevious, leftNs, BlockingCall.HANDLER, call);
+        if (call.admissionState() != WaitingCaller.AdmissionState.DEFERRED) {
+            return result(what, call, token, timeoutNs, leftNs);
         }
-        return result(what, call, token, timeoutNs);
+        final long bytes = (long) key.length + value.length;
+        final LongFunction<Long> begin =
+                restNs -> calls.begin(kind, key, value, wantPrevious, restNs, BlockingCall.HANDLER, call);
+        return afterWait(
+                calls.env().nowNs(),
+                () -> result(what, call, calls.gate().retry(call, bytes, leftNs, begin), timeoutNs, leftNs));
+    }
+
+    /** Runs the rest of a call that waits before its operation begins. The operation's error would omit that wait. */
+    private <T> T afterWait(final long calledNs, final Supplier<T> rest) {
+        try {
+            return rest.get();
+        } catch (final QuorateException error) {
+            throw WaitedTime.restate(error, calls.env().nowNs() - calledNs);
+        }
     }
 
     /** Starts an operation in the engine, and returns its id. */
@@ -152,12 +165,14 @@ public record BlockingCalls(Calls calls, long marginNs) {
             final Starter starter) {
         check(what);
         final BlockingCall<T> call = new BlockingCall<>(reader, calls.env());
-        long token = starter.start(timeoutNs, BlockingCall.HANDLER, call);
-        if (call.admissionState() == WaitingCaller.AdmissionState.DEFERRED) {
-            token = calls.gate()
-                    .retry(call, bytes, timeoutNs, leftNs -> starter.start(leftNs, BlockingCall.HANDLER, call));
+        final long token = starter.start(timeoutNs, BlockingCall.HANDLER, call);
+        if (call.admissionState() != WaitingCaller.AdmissionState.DEFERRED) {
+            return result(what, call, token, timeoutNs, timeoutNs);
         }
-        return result(what, call, token, timeoutNs);
+        final LongFunction<Long> begin = leftNs -> starter.start(leftNs, BlockingCall.HANDLER, call);
+        return afterWait(
+                calls.env().nowNs(),
+                () -> result(what, call, calls.gate().retry(call, bytes, timeoutNs, begin), timeoutNs, timeoutNs));
     }
 
     /**
@@ -190,9 +205,10 @@ public record BlockingCalls(Calls calls, long marginNs) {
         }
     }
 
-    private <T> T result(final String what, final BlockingCall<T> call, final long token, final long timeoutNs) {
+    private <T> T result(
+            final String what, final BlockingCall<T> call, final long token, final long timeoutNs, final long leftNs) {
         try {
-            if (!call.await(timeoutNs) && !Margin.await(marginNs, call::await)) {
+            if (!call.await(leftNs) && !Margin.await(marginNs, call::await)) {
                 calls.engine().cancel(token);
                 throw broken(what, timeoutNs, true);
             }

@@ -113,7 +113,7 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
             member.replyBytes += view.valueLength();
             entries.succeeded(index, reader.read(view));
         } else {
-            keyFailed(index, error);
+            keyFailed(member, index, error);
         }
         return error == null;
     }
@@ -261,6 +261,7 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
         public Chunk.Successor newSuccessor(final int position) {
             final Item item = new Item(first + position);
             item.lastNumber = firstNumber + position;
+            item.calledNs = calledNs;
             return item;
         }
 

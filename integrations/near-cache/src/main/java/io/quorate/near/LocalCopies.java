@@ -8,6 +8,7 @@ import io.quorate.engine.Replication;
 import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.feed.Staleness;
 import io.quorate.engine.internal.local.KeyState;
+import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.ring.QuorumRules;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.ErrorDetails;
@@ -109,17 +110,27 @@ final class LocalCopies<R> {
 
     private R awaitMiss(final Object key) {
         blocking.check(OPERATION);
-        final long deadlineNs = env.nowNs() + options.timeoutNs();
+        final long calledNs = env.nowNs();
+        final long deadlineNs = calledNs + options.timeoutNs();
         final KeyLoad<R> load = awaitLoad(() -> newLoad(key), options.timeoutNs());
         while (deadlineNs - env.nowNs() > 0 && load.tryReset()) {
             awaitLoad(() -> load, deadlineNs - env.nowNs());
         }
         try {
-            return resultOf(load.result());
+            return resultOfMiss(load, calledNs);
         } catch (final QuorateException error) {
             // That of the deciding thread is useless.
             error.setStackTrace(new Throwable().getStackTrace());
             throw error;
+        }
+    }
+
+    /** The get may have begun before this call, which shares it, or after a wait for capacity. */
+    private R resultOfMiss(final KeyLoad<R> load, final long calledNs) {
+        try {
+            return resultOf(load.result());
+        } catch (final QuorateException error) {
+            throw WaitedTime.restate(error, env.nowNs() - calledNs);
         }
     }
 
@@ -139,8 +150,9 @@ final class LocalCopies<R> {
         }
         final ManagedFuture<R> future = newFuture(() -> {});
         try {
+            final long calledNs = env.nowNs();
             final KeyLoad<R> load = newLoad(key).start(null, options.timeoutNs());
-            load.onEnd(false, options.timeoutNs(), () -> settle(future, () -> resultOf(load.result())));
+            load.onEnd(false, options.timeoutNs(), () -> settle(future, () -> resultOfMiss(load, calledNs)));
         } catch (final QuorateException invalid) {
             future.reject(invalid);
         }

@@ -3,6 +3,7 @@ package io.quorate.engine.internal.atomic;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.operation.OperationAccounting;
+import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.Outcome;
@@ -52,7 +53,8 @@ final class Answers {
     }
 
     void fail(final AtomicCall call, final QuorateException cause) {
-        final QuorateException error = AtomicErrors.of(call, cause);
+        // The cause may be that of one phase, which several calls share.
+        final QuorateException error = AtomicErrors.of(call, WaitedTime.restate(cause, env.nowNs() - call.beginNs));
         if (error.outcome() == Outcome.INDETERMINATE) {
             ballots.becomeAnotherWriter();
         }

@@ -4,6 +4,7 @@ import io.quorate.engine.internal.atomic.LeaseCalls.Operation;
 import io.quorate.engine.internal.atomic.LeaseQueue.Place;
 import io.quorate.engine.internal.atomic.QueuePosition.Standing;
 import io.quorate.engine.internal.atomic.WaiterStage.Step;
+import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
@@ -610,7 +611,9 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
     }
 
     private void endBy(final Throwable error) {
-        if (result.completeExceptionally(error)) {
+        final long waitedNs = request.waitNs() - leftNs();
+        if (result.completeExceptionally(
+                error instanceof QuorateException known ? WaitedTime.restate(known, waitedNs) : error)) {
             retire(null);
         }
     }

@@ -114,6 +114,24 @@ final class NearOutageTest {
     }
 
     @Test
+    void shouldNameTheTimeOfEachReaderWhenASharedGetFails() {
+        final NearCache cache = builder.build();
+        crowd.run(SECOND);
+        for (int node = 0; node < 3; node++) {
+            crowd.cluster.network().route(0, node).hold(crowd.world.nowNs() + 10 * SECOND);
+        }
+        final var first = cache.async().get(KEYS.get(0)).handle((none, error) -> error.getMessage());
+        crowd.run(200 * MS);
+        final var second = cache.async().get(KEYS.get(0)).handle((none, error) -> error.getMessage());
+
+        final String ofFirst = crowd.await(first);
+        final String ofSecond = crowd.await(second);
+
+        assertTrue(ofFirst.matches(".* after 20\\d\\d ms.*"), ofFirst);
+        assertTrue(ofSecond.matches(".* after 18\\d\\d ms.*"), ofSecond);
+    }
+
+    @Test
     void shouldGiveUpLikeABatchOfTheClientWhenNoQuorumAnswers() {
         crowd.cut(0, 1);
         final var all = builder.build().async().getAll(KEYS);
