@@ -44,7 +44,8 @@ final class ClientProcess {
     }
 
     /** The same process with other options, before its start. */
-    ClientProcess with(final KeyValuePolicy policy, final EngineConfig.Limits limits) {
+    ClientProcess with(
+            final KeyValuePolicy policy, final EngineConfig.Timing timing, final EngineConfig.Limits limits) {
         final EngineConfig other = new EngineConfig(
                 config.seeds(),
                 config.ring(),
@@ -52,7 +53,7 @@ final class ClientProcess {
                 config.writeQuorum(),
                 config.consistency(),
                 policy,
-                config.timing(),
+                timing,
                 limits,
                 config.reads());
         return new ClientProcess(other, protocol, process, newParts);

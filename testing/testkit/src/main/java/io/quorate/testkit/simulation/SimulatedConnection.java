@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedConnection implements ReplicaConnection {
 
+    /** About what a request or a reply takes on the wire beside its value. */
+    static final long HEADER_BYTES = 80;
+
     private static final long DIAL_TIMEOUT_NS = 300_000_000;
     private static final long NS_PER_US = 1_000;
     /** Without loops, one connection in this many has no streams, as with an old node or a proxy that blocks them. */
@@ -101,7 +104,7 @@ final class SimulatedConnection implements ReplicaConnection {
             final boolean listening = node.isListening();
             network.transmit(replies, loops.atHome(() -> dialled(dial, listening)));
         });
-        client.after(DIAL_TIMEOUT_NS, loops.atHome(() -> {
+        client.after(DIAL_TIMEOUT_NS + 2 * route.roundTripNs(), loops.atHome(() -> {
             if (dialling && dial == dials) {
                 disconnected("the dial timed out");
             }
@@ -136,6 +139,8 @@ final class SimulatedConnection implements ReplicaConnection {
         connected = false;
         dialling = false;
         wire.reset();
+        requests.discard();
+        replies.discard();
         loops.onDisconnected();
         world.trace(TraceType.DISCONNECTED, requests.name(), dials);
         failAll(ReplicaListener.CODE_DISCONNECTED, cause);
@@ -169,12 +174,15 @@ final class SimulatedConnection implements ReplicaConnection {
         final boolean overloaded = faults.strikes(FaultClass.OVERLOAD, requests.name());
         final long expiresNs = env.worldNs(
                 bug == PlantedBug.RETRIES_STARVE ? deadlineNs : SoftDeadline.endIfSilentNs(request, deadlineNs));
-        final SimulatedWire.Message<TestRequest> message =
-                wire.encode(copy, call.callId, Math.max(0, expiresNs - world.nowNs()) / NS_PER_US);
+        final long timeoutNs = Math.max(0, expiresNs - world.nowNs());
+        final SimulatedWire.Message<TestRequest> message = wire.encode(copy, call.callId, timeoutNs / NS_PER_US);
         call.copies = network.transmit(
                 requests,
                 ReplicaRequest.mayWrite(copy) && copy.kind() != ReplicaRequest.REPAIR,
-                () -> wire.decodeRequest(message, (id, at) -> serve(id, at, overloaded, loop)));
+                new Bandwidth.Message(
+                        HEADER_BYTES + copy.valueLength(),
+                        expiresNs,
+                        () -> wire.decodeRequest(message, (id, at) -> serve(id, at, overloaded, timeoutNs, loop))));
         hasDuplicated |= call.copies > 1 && copy.kind() == ReplicaRequest.ACCEPT;
         client.at(expiresNs, call::expire);
         if (faults.strikes(FaultClass.DISCONNECT, requests.name())) {
@@ -188,13 +196,17 @@ final class SimulatedConnection implements ReplicaConnection {
             final long callId,
             final TestRequest request,
             final boolean overloaded,
+            final long timeoutNs,
             final @Nullable SimulatedLoop loop) {
+        final long expiresNs = world.nowNs() + timeoutNs;
         final boolean diverted = storeOf != node && request.kind() != ReplicaRequest.RING_STATE;
         final SimulatedNode server = diverted ? storeOf : node;
         final TestRequest served = diverted ? request.withRoster(storeOf.rosterNumber()) : request;
         server.serve(served, overloaded, answer -> {
             final SimulatedWire.Message<SimulatedNode.Answer> message = wire.encode(answer.by(storeOf, node), callId);
-            network.transmit(replies, () -> arrive(message, loop));
+            final TestReply reply = answer.reply();
+            final long bytes = HEADER_BYTES + (reply == null ? 0 : reply.valueLength());
+            network.transmit(replies, false, new Bandwidth.Message(bytes, expiresNs, () -> arrive(message, loop)));
         });
     }
 
@@ -321,7 +333,7 @@ final class SimulatedConnection implements ReplicaConnection {
             final Call call = callOf(callId);
             if (call != null && bug == PlantedBug.OLD_ACKS_COUNT && code == ReplicaListener.CODE_STALE_ROSTER) {
                 final TestRequest again = call.request.withRoster(node.rosterNumber());
-                network.transmit(requests, () -> serve(callId, again, false, call.loop));
+                network.transmit(requests, () -> serve(callId, again, false, 0, call.loop));
             } else if (call != null) {
                 // The node may refuse one copy (clock, ring or overload) and still apply another.
                 call.fail(call.copies > 1 ? ReplicaListener.MAYBE_APPLIED : fate, code, detail);

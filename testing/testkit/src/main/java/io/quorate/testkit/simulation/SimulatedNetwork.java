@@ -3,6 +3,7 @@ package io.quorate.testkit.simulation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Delivers messages: late, twice, out of order, or not at all. Threads: the simulation thread. */
 final class SimulatedNetwork {
@@ -20,6 +21,8 @@ final class SimulatedNetwork {
         private long storesHeldUntilNs;
         private long distanceNs;
         private boolean carriesHeldRequests = true;
+        private @Nullable Bandwidth up;
+        private @Nullable Bandwidth down;
 
         Route(final int client, final int node) {
             this.client = client;
@@ -38,6 +41,16 @@ final class SimulatedNetwork {
         /** Adds this much to every round trip. */
         void setDistance(final long roundTripNs) {
             distanceNs = roundTripNs / 2;
+        }
+
+        long roundTripNs() {
+            return 2 * distanceNs;
+        }
+
+        /** Lets requests and replies share links with other routes. Call it once. */
+        void limitBandwidth(final Bandwidth ofRequests, final Bandwidth ofReplies) {
+            up = ofRequests;
+            down = ofReplies;
         }
 
         int client() {
@@ -72,6 +85,7 @@ final class SimulatedNetwork {
         private final boolean requests;
         private final SimulatedProcess receiver;
         private long lastArrivalNs;
+        private Bandwidth.@Nullable Flow flow;
 
         Link(final String name, final Route route, final boolean requests, final SimulatedProcess receiver) {
             this.name = name;
@@ -82,6 +96,23 @@ final class SimulatedNetwork {
 
         String name() {
             return name;
+        }
+
+        /** Drops what waits for bandwidth, since the connection has broken. */
+        void discard() {
+            if (flow != null) {
+                flow.discard();
+                flow = null;
+            }
+        }
+
+        /** Null if the route has no limit. */
+        private Bandwidth.@Nullable Flow flow() {
+            final Bandwidth bandwidth = requests ? route.up : route.down;
+            if (flow == null && bandwidth != null) {
+                flow = bandwidth.new Flow(route);
+            }
+            return flow;
         }
 
         private long heldUntilNs(final boolean isStore) {
@@ -131,8 +162,18 @@ final class SimulatedNetwork {
         return transmit(link, false, delivery);
     }
 
-    /** As above, for a message that may be a store request. */
-    int transmit(final Link link, final boolean isStore, final Runnable delivery) {
+    /** As above, for a message that takes bandwidth, and may be a store request. A limited route must not duplicate messages. */
+    int transmit(final Link link, final boolean isStore, final Bandwidth.Message message) {
+        final Bandwidth.Flow flow = link.flow();
+        if (flow == null) {
+            return transmit(link, isStore, message.delivery());
+        }
+        flow.send(new Bandwidth.Message(
+                message.bytes(), message.expiresNs(), () -> transmit(link, isStore, message.delivery())));
+        return 1;
+    }
+
+    private int transmit(final Link link, final boolean isStore, final Runnable delivery) {
         if (link.isCut() || faults.strikes(FaultClass.DROP, link.name)) {
             return 0;
         }
