@@ -207,7 +207,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         }
         if (entries.size() > calls.batchConcurrency()) {
             // Further keys would use up their timeouts in the client.
-            window.limitTo(calls.engine().keysUnderOverload(kind));
+            window.limitTo(calls.engine().keysUnderOverload(kind, window.sizeClass()));
         }
         try {
             boolean mayContinue = true;

@@ -1,5 +1,7 @@
 package io.quorate.call.internal;
 
+import io.quorate.engine.internal.window.SizeClass;
+
 /**
  * Limits the keys that a batch has in flight, and leaves most of the client's capacity to other calls. Keys have numbers, in the order of
  * their starts.
@@ -33,6 +35,7 @@ final class BatchWindow {
 
     private int places;
     private int sendLimit = Integer.MAX_VALUE;
+    private long requestBytes;
     private long replyBytes;
     private int keys;
     private long bytes;
@@ -69,6 +72,11 @@ final class BatchWindow {
         sendLimit = newSendLimit;
     }
 
+    /** That of its latest requests or replies, whichever are larger. */
+    synchronized SizeClass sizeClass() {
+        return SizeClass.of(Math.max(requestBytes, replyBytes));
+    }
+
     synchronized int places() {
         return Math.min(places - 1, sendLimit) + 1;
     }
@@ -86,6 +94,7 @@ final class BatchWindow {
         keys += count;
         occupied += count;
         bytes += addedBytes;
+        requestBytes = addedBytes;
         nextNumber += count;
         return nextNumber - count;
     }

@@ -5,6 +5,7 @@ import io.quorate.engine.NodeStatus;
 import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
 import io.quorate.engine.internal.observe.TraceSource;
+import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.OperationKind;
 import io.quorate.version.Version;
@@ -215,8 +216,8 @@ public interface Engine {
         throw new UnsupportedOperationException(getClass().getName() + " has no " + type.getSimpleName());
     }
 
-    /** {@return how many keys of a kind the send window takes if an overload has shrunk it; otherwise the highest int} */
-    default int keysUnderOverload(final OperationKind kind) {
+    /** {@return how many keys of a kind and size the send window takes if an overload has shrunk it; otherwise the highest int} */
+    default int keysUnderOverload(final OperationKind kind, final SizeClass size) {
         return Integer.MAX_VALUE;
     }
 }

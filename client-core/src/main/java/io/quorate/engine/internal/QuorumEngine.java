@@ -33,10 +33,12 @@ import io.quorate.engine.internal.ring.QuorumRules;
 import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindow;
+import io.quorate.engine.internal.slot.SendWindows;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.engine.internal.window.Overload;
+import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.metrics.ClientListener;
@@ -56,6 +58,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +120,7 @@ public final class QuorumEngine implements Engine {
     private final CurrentTopology topology = new CurrentTopology();
     private final CurrentReplication replication;
     private final AdmissionGate gate;
-    private final SendWindow window;
+    private final SendWindows windows;
     private final Overload overload;
     private final Stamps stamps;
     private final GuardedListener listener;
@@ -160,7 +164,8 @@ public final class QuorumEngine implements Engine {
         final RepairQueue repairQueue = new RepairQueue(env, limits.maxPendingRepairs(), limits.repairsPerSecond());
         this.gate = newGate(config, env);
         this.batches = new OpenBatches(env);
-        this.window = new SendWindow(new WindowClient(limits.maxInFlight()), windowSettings(config), env.nowNs());
+        this.windows = new SendWindows(new WindowClient(limits.maxInFlight()), windowSettings(config), env.nowNs());
+        final SendWindow window = windows.of(SizeClass.SMALL);
         this.slots = new SlotPool<>(
                 limits.maxInFlight() + limits.maxLingering() + Shards.SPARE_SLOTS + ChunkStart.MAX_SLOTS);
 
@@ -220,10 +225,22 @@ public final class QuorumEngine implements Engine {
         final SlotPool<ChunkSlot> chunkSlots =
                 newChunkSlots(new HandOver(protocol, slots, setup, reads), setup, reads, accounting);
         this.chunks = new ChunkStart(
-                replication, gate, env, running, topology, admission, chunkSlots, reads, stamps, accounting);
+                replication,
+                gate,
+                env,
+                running,
+                topology,
+                admission,
+                chunkSlots,
+                reads,
+                windows.sizes(),
+                stamps,
+                accounting);
         this.phases = new PhaseStart(env, topology, admission, slots, shards, setup, window);
         this.atomic = newAtomicEngine(config, accounting);
-        overload.watch(List.of(window.limit(), atomic.limit()));
+        overload.watch(Stream.of(SizeClass.values())
+                .flatMap(size -> Stream.of(windows.of(size).limit(), atomic.limit(size)))
+                .toList());
         gate.explainBy(overload);
         this.copyReads = new CopyReads(env, start, atomic);
         this.watches = new KeyWatches(env, feeds, copyReads);
@@ -270,7 +287,7 @@ public final class QuorumEngine implements Engine {
         slots.makeSlotsWith(index -> new OperationSlot(
                 index,
                 slots,
-                window,
+                windows,
                 gate,
                 shards,
                 topology,
@@ -311,7 +328,7 @@ public final class QuorumEngine implements Engine {
         chunkSlots.makeSlotsWith(index -> new ChunkSlot(
                 index,
                 chunkSlots.ownCount(),
-                window,
+                windows,
                 gate,
                 shards,
                 setup,
@@ -353,11 +370,21 @@ public final class QuorumEngine implements Engine {
     private int windowSize() {
         return topology.get() == null
                 ? 0
-                : Math.min(window.capacity(), window.limit().get());
+                : sizeOf(windows.of(SizeClass.SMALL).capacity(), size -> windows.of(size)
+                        .limit());
     }
 
     private int atomicWindowSize() {
-        return Math.min(phases.capacity(), atomic.limit().get());
+        return sizeOf(phases.capacity(), atomic::limit);
+    }
+
+    /** The window of large values counts only under overload, since a client may use it too seldom to keep it current. */
+    private static int sizeOf(final int capacity, final Function<SizeClass, AdaptiveLimit> limits) {
+        return Math.min(
+                capacity,
+                Math.min(
+                        limits.apply(SizeClass.SMALL).get(),
+                        limits.apply(SizeClass.LARGE).underOverload()));
     }
 
     private final class WindowClient implements SendWindow.Client {
@@ -384,7 +411,7 @@ public final class QuorumEngine implements Engine {
             return metrics.value(Counter.GETS)
                     + metrics.value(Counter.PUTS)
                     + metrics.value(Counter.DELETES)
-                    - window.inFlight();
+                    - windows.of(SizeClass.SMALL).inFlight();
         }
     }
 
@@ -508,9 +535,11 @@ public final class QuorumEngine implements Engine {
     }
 
     @Override
-    public int keysUnderOverload(final OperationKind kind) {
-        final AdaptiveLimit limit = OperationCodes.isPhase(kind.code()) ? atomic.limit() : window.limit();
-        return limit.isControlled() ? limit.get() : AdaptiveLimit.NONE;
+    public int keysUnderOverload(final OperationKind kind, final SizeClass size) {
+        return (OperationCodes.isPhase(kind.code())
+                        ? atomic.limit(size)
+                        : windows.of(size).limit())
+                .underOverload();
     }
 
     @Override
@@ -641,7 +670,7 @@ public final class QuorumEngine implements Engine {
         watches.close();
         atomic.endWaits();
         awaitWhile(this::isBusy, deadlineNs);
-        window.close();
+        windows.close();
         batches.close();
         // Wakes the callers that still wait for the start.
         gate.open();

@@ -95,7 +95,8 @@ public interface Effects {
      * Tells that the replicas which a get has asked are late, and asks whether it may hedge: ask the others too. A
      * budget limits the hedges of all gets together, because replicas are also late when all of them are overloaded.
      *
-     * @param isLastChance whether the get hedges whatever the answer is, because it would risk its deadline otherwise
+     * @param isLastChance whether the get would risk its deadline otherwise. It then hedges whatever the answer is, unless it awaits
+     *     a large value: further copies of that help only if another replica is faster
      * @return false if the hedge has to wait
      */
     default boolean mayHedge(final boolean isLastChance) {

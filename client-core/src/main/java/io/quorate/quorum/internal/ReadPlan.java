@@ -9,7 +9,8 @@ import io.quorate.transport.ReplicaRequest;
  * hedge. No choice can make a result wrong, because {@link GetMachine} alone counts votes.
  *
  * <p><b>Guarantee.</b> The get hedges before half of its time, or of an attempt's, is over. From then on it asks for
- * all that could help it, so it needs no more replicas than a get without a plan. It may need more time.
+ * all that could help it, so it needs no more replicas than a get without a plan. It may need more time. Only the get of a large
+ * value waits longer, for as long as its driver knows no faster replica: see {@link Effects#mayHedge}.
  *
  * <p><b>Threads.</b> Not thread-safe; belongs to one {@link OperationState}. <b>Allocation.</b> At its first use.
  *
@@ -124,9 +125,12 @@ public final class ReadPlan {
         final long nowNs = op.nowNs();
         if (nowNs - nextTryNs() >= 0) {
             final boolean isLastChance = nowNs - lastChanceNs >= 0;
-            if (out.mayHedge(isLastChance) || isLastChance) {
+            if (out.mayHedge(isLastChance) || (isLastChance && !asksOneValue)) {
                 hedged = true;
                 return;
+            }
+            if (isLastChance) {
+                lastChanceNs = nowNs + op.sender.attemptTimeoutNs / 2 + 1;
             }
             // Count from the planned instant, not from now, so that gets which shared one timer tick also share the
             // next.

@@ -2,6 +2,7 @@ package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.slot.WaitingCaller;
+import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Change;
@@ -64,6 +65,9 @@ public final class AtomicCall extends Proposal implements Runnable {
     /** See {@link Mailbox#originOf}. Set before the call is posted. */
     Object origin = this;
 
+    /** The window that its rounds count in. Confined to the {@link Mailbox}. */
+    SizeClass size = SizeClass.SMALL;
+
     /** Where it waits; null before it has begun, and after its end. Confined to the {@link Mailbox}. */
     @Nullable
     KeyDriver driver;
@@ -90,6 +94,11 @@ public final class AtomicCall extends Proposal implements Runnable {
     @Override
     public void run() {
         drivers.begin(this);
+    }
+
+    /** Whether its caller has given the value that it writes. */
+    boolean hasValue() {
+        return bytes > key.length;
     }
 
     long timeoutNs() {

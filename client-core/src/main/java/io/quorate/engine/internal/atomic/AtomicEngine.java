@@ -13,6 +13,7 @@ import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.engine.internal.window.Overload;
+import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
@@ -109,9 +110,9 @@ public final class AtomicEngine {
         return Objects.requireNonNull(limiters.get());
     }
 
-    /** The limit of the rounds under way. */
-    public AdaptiveLimit limit() {
-        return drivers.window.limit;
+    /** The limit of the rounds in flight. */
+    public AdaptiveLimit limit(final SizeClass size) {
+        return drivers.windows.of(size).limit;
     }
 
     Overload overload() {
@@ -265,7 +266,7 @@ public final class AtomicEngine {
             if (call.driver != null) {
                 call.driver.abandon(call, AtomicErrors.cancelled(call));
             } else {
-                drivers.backlog.fail(call, AtomicErrors.cancelled(call));
+                drivers.windows.fail(call, AtomicErrors.cancelled(call));
             }
         });
     }

@@ -5,6 +5,8 @@ import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Chain;
 import io.quorate.quorum.internal.atomic.Proposal;
 import io.quorate.time.Env;
+import java.nio.ByteBuffer;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +26,19 @@ final class Backlog {
     private final Shedding shedding;
     private final Chain<Proposal> calls = new Chain<>();
 
+    /** Null unless {@link #hasCallOf} is needed. */
+    private final @Nullable Map<ByteBuffer, Integer> countsByKey;
+
     /** One for all calls, since a burst of timers with the same deadline is slow on a wheel. */
     private Timers.@Nullable Timer timer;
 
-    Backlog(final Env env, final Mailbox mailbox, final Answers answers, final Shedding shedding) {
+    Backlog(
+            final Env env,
+            final Mailbox mailbox,
+            final Answers answers,
+            final Shedding shedding,
+            final @Nullable Map<ByteBuffer, Integer> countsByKey) {
+        this.countsByKey = countsByKey;
         this.shedding = shedding;
         this.env = env;
         this.mailbox = mailbox;
@@ -45,6 +56,26 @@ final class Backlog {
     void add(final AtomicCall call) {
         wakeAt(latestBeginNs(call));
         calls.add(call);
+        count(call, 1);
+    }
+
+    boolean hasCallOf(final byte[] key) {
+        return countsByKey != null && !isEmpty() && countsByKey.containsKey(ByteBuffer.wrap(key));
+    }
+
+    private boolean remove(final AtomicCall call) {
+        final boolean wasHere = calls.remove(call);
+        if (wasHere) {
+            count(call, -1);
+        }
+        return wasHere;
+    }
+
+    private void count(final AtomicCall call, final int change) {
+        if (countsByKey != null) {
+            countsByKey.merge(
+                    ByteBuffer.wrap(call.key), change, (count, added) -> count + added == 0 ? null : count + added);
+        }
     }
 
     /** The oldest call; there must be one. */
@@ -54,13 +85,13 @@ final class Backlog {
 
     AtomicCall take() {
         final AtomicCall call = first();
-        calls.remove(call);
+        remove(call);
         return call;
     }
 
     /** Does nothing unless the call waits here. */
     void fail(final AtomicCall call, final QuorateException cause) {
-        if (calls.remove(call)) {
+        if (remove(call)) {
             answers.fail(call, cause);
         }
     }
@@ -85,7 +116,7 @@ final class Backlog {
             final AtomicCall call = (AtomicCall) next;
             next = call.next();
             if (nowNs - latestBeginNs(call) >= 0) {
-                calls.remove(call);
+                remove(call);
                 shedding.onFailure(call.timeoutNs(), nowNs);
                 answers.failUnsent(call);
             } else {

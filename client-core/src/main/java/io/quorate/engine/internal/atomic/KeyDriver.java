@@ -3,7 +3,6 @@ package io.quorate.engine.internal.atomic;
 import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.operation.PhaseStart;
-import io.quorate.engine.internal.window.Flight;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -31,12 +30,8 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
 
     private final KeyMachine machine;
     private final KeyDrivers drivers;
-    private final Flight flight = new Flight();
+    final RoundPermit permit;
     private byte[] key = {};
-    /** Whether the open phase counts in the {@link RoundWindow}. */
-    private boolean isInWindow;
-    /** Of the call that has joined last. */
-    long timeoutNs;
 
     /** Null unless it runs the get of a local copy. */
     @Nullable
@@ -101,6 +96,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     KeyDriver(final KeyMachine machine, final KeyDrivers drivers) {
         this.machine = machine;
         this.drivers = drivers;
+        this.permit = new RoundPermit(drivers.windows.small);
     }
 
     void serve(final byte[] newKey) {
@@ -124,7 +120,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         }
         if (machine.isIdle()) {
             endPhase();
-            drivers.window.onKeyIdle(flight, drivers.env);
+            permit.onKeyIdle(nowNs());
             endTimer();
             lastFunction = null;
             observer = null;
@@ -204,12 +200,9 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     private void setOpenPhase(final @Nullable OpenPhase next) {
         drivers.heldCount += heldCountOf(next) - heldCountOf(openPhase);
         openPhase = next;
-        if (isInWindow) {
-            drivers.window.leave();
-        }
-        isInWindow = next != null && drivers.window.enter(key, next.phase);
-        if (isInWindow) {
-            flight.begin(nowNs(), timeoutNs, 1, drivers.window.inFlight());
+        permit.leave();
+        if (next != null) {
+            permit.enter(key, next.phase, nowNs());
         }
     }
 
@@ -246,11 +239,11 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
 
     private void onResult(final PhaseResult result, final OpenPhase ended) {
         long acceptNs = 0;
-        if (isInWindow && result instanceof PhaseResult.Answered answered) {
-            drivers.window.onAnswer(ended.phase, answered, flight);
-            acceptNs = drivers.window.acceptNsAfter(answered, flight);
-        } else if (isInWindow) {
-            drivers.window.onFailure(key, flight, ended.deadlineNs, nowNs());
+        if (result instanceof PhaseResult.Answered answered) {
+            acceptNs = permit.acceptNsAfter(answered);
+            permit.onAnswer(answered);
+        } else {
+            permit.onFailure(drivers.phases.outlookOf(key), ended.deadlineNs, nowNs());
         }
         phaseId = Engine.NO_OPERATION;
         setOpenPhase(null);
@@ -272,7 +265,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
             final boolean isExempt = call.handler.isUrgent() || call.handler.lease() != null;
             if (isNewWrite && !isExempt && call.deadlineNs() - endNs < 0) {
                 machine.drop(call);
-                drivers.window.limit.shedding().onFailure(call.timeoutNs(), nowNs());
+                permit.onShed(call, nowNs());
                 drivers.answers.failUnsent(call);
             }
         }
@@ -356,12 +349,14 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     @Override
     public void succeed(final Proposal proposal, final Verdict verdict) {
         drivers.present.set(key, verdict.after() != null);
+        drivers.windows.onVerdict((AtomicCall) proposal, verdict);
         drivers.answers.succeed((AtomicCall) proposal, verdict);
     }
 
     @Override
     public void fail(final Proposal proposal, final Reason reason, final @Nullable QuorateException error) {
         final AtomicCall call = (AtomicCall) proposal;
+        drivers.windows.onTimeout(call);
         drivers.answers.fail(call, AtomicErrors.causeOf(call, reason, error, nowNs()));
     }
 

@@ -17,6 +17,7 @@ import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaRequest;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -37,8 +38,7 @@ final class KeyDrivers {
     final PhaseStart phases;
     final BallotSource ballots;
     final Answers answers;
-    final Backlog backlog;
-    final RoundWindow window;
+    final RoundWindows windows;
     final ClientMetrics metrics;
     final LeaseWaiters waiters = new LeaseWaiters();
     final PresentKeys present = new PresentKeys();
@@ -77,33 +77,31 @@ final class KeyDrivers {
         this.metrics = metrics;
         this.mailbox = new Mailbox(env, this::proceed, onFault);
         this.answers = newAnswers.apply(mailbox);
-        this.window = new RoundWindow(settings, phases, this::hasWaiters, env.nowNs());
-        this.backlog = new Backlog(env, mailbox, answers, window.limit.shedding());
+        this.windows = new RoundWindows(settings, phases, env, mailbox, answers);
         this.writers = new WriteDrivers(env::random, new DriverPool(() -> new KeyDriver(new Proposer(), this)));
     }
 
     void begin(final AtomicCall call) {
-        window.limit.beforeStart(1, due.size(), call.beginNs);
         if (isClosed) {
             answers.fail(call, AtomicErrors.closed());
-        } else if (!call.handler.isUrgent() && !(backlog.isEmpty() && hasCapacityFor(call))) {
-            window.limit
-                    .shedding()
-                    .onWaiter(
-                            WaitingCaller.progressOf(call.handler.caller()),
-                            busy.size() + backlog.size() > phases.capacity(),
-                            call.beginNs);
-            backlog.add(call);
-        } else {
+            return;
+        }
+        final RoundWindow window = windows.small.hasWaiters() ? windows.small : windows.choose(call);
+        window.limit.beforeStart(1, due.size(), call.beginNs);
+        if (call.handler.isUrgent() || (!window.hasWaiters() && hasCapacityFor(call, window))) {
             start(call);
+        } else {
+            enqueue(call, window);
         }
     }
 
-    private boolean hasWaiters() {
-        return !backlog.isEmpty();
+    private void enqueue(final AtomicCall call, final RoundWindow window) {
+        final boolean overflows = busy.size() + window.backlog.size() > phases.capacity();
+        window.limit.shedding().onWaiter(WaitingCaller.progressOf(call.handler.caller()), overflows, call.beginNs);
+        window.backlog.add(call);
     }
 
-    private boolean hasCapacityFor(final AtomicCall call) {
+    private boolean hasCapacityFor(final AtomicCall call, final RoundWindow window) {
         return phases.hasCapacityBeside(busy.size() - Math.min(heldCount, MAX_HELD))
                 && (window.admits(call.key, due.size()) || sharesRound(call));
     }
@@ -124,18 +122,36 @@ final class KeyDrivers {
     }
 
     private void startWaiters() {
-        while (!backlog.isEmpty() && hasCapacityFor(backlog.first())) {
-            final AtomicCall call = backlog.take();
-            final Progress progress = WaitingCaller.progressOf(call.handler.caller());
-            if (window.limit.shedding().sheds(env.nowNs(), call.deadlineNs(), call.timeoutNs(), progress)) {
-                answers.failUnsent(call);
-                continue;
-            }
-            if (progress != null) {
-                progress.noteBegun();
-            }
-            start(call);
+        while (startNextOf(windows.large) || startNextOf(windows.small)) {
+            // The large calls come first, since they have passed the other backlog.
         }
+    }
+
+    /** Returns false if the first waiter of the window has to stay, or there is none. */
+    private boolean startNextOf(final RoundWindow window) {
+        if (!window.hasWaiters()) {
+            return false;
+        }
+        final AtomicCall call = window.backlog.first();
+        if (window == windows.small && windows.choose(call) == windows.large) {
+            windows.large.limit.beforeStart(1, due.size(), env.nowNs());
+            enqueue(window.backlog.take(), windows.large);
+            return true;
+        }
+        if (!hasCapacityFor(call, window)) {
+            return false;
+        }
+        window.backlog.take();
+        final Progress progress = WaitingCaller.progressOf(call.handler.caller());
+        if (window.limit.shedding().sheds(env.nowNs(), call.deadlineNs(), call.timeoutNs(), progress)) {
+            answers.failUnsent(call);
+            return true;
+        }
+        if (progress != null) {
+            progress.noteBegun();
+        }
+        start(call);
+        return true;
     }
 
     void start(final AtomicCall call) {
@@ -151,7 +167,7 @@ final class KeyDrivers {
             busy.add(driver);
         }
         driver.machine().add(call);
-        driver.timeoutNs = call.timeoutNs();
+        driver.permit.onCall(windows.of(call.size), call.timeoutNs());
         driver.observer = driver.machine() instanceof Reader ? WaitingCaller.observerOf(call.handler.caller()) : null;
         call.driver = driver;
         due(driver);
@@ -219,8 +235,10 @@ final class KeyDrivers {
         if (result instanceof PhaseResult.Answered answered) {
             final boolean isRead = answered.kind() == ReplicaRequest.READ_PAIR;
             if (!ReplicaRequest.mayBeHeld(answered.kind())) {
-                (isRead ? reads : writes)
-                        .add(answered.clocks().answeredNs() - answered.clocks().askedNs());
+                final long nowNs = answered.clocks().answeredNs();
+                final long tookNs = nowNs - answered.clocks().askedNs();
+                (isRead ? reads : writes).add(tookNs, nowNs);
+                writes.fadeTo(tookNs, nowNs);
             }
             if (!isRead && !answered.isWon()) {
                 metrics.increment(Counter.ATOMIC_CONFLICTS);
@@ -238,8 +256,10 @@ final class KeyDrivers {
 
     void close() {
         isClosed = true;
-        while (!backlog.isEmpty()) {
-            answers.fail(backlog.take(), AtomicErrors.closed());
+        for (final RoundWindow window : List.of(windows.large, windows.small)) {
+            while (window.hasWaiters()) {
+                answers.fail(window.backlog.take(), AtomicErrors.closed());
+            }
         }
         mailbox.close();
         for (final KeyDriver driver : busy.toList()) {

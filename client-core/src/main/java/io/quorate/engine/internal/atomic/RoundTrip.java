@@ -6,9 +6,30 @@ final class RoundTrip {
     private static final int WEIGHT = 8;
     private static final int MAX_FACTOR = 4;
 
-    private long averageNs;
+    /** A disk explains no longer average. */
+    private static final long SLOWEST_DISK_NS = 50_000_000;
 
-    void add(final long tookNs) {
+    private static final long STALE_NS = 1_000_000_000;
+
+    private long averageNs;
+    private long addedNs;
+
+    void add(final long tookNs, final long nowNs) {
+        addedNs = nowNs;
+        approach(tookNs);
+    }
+
+    /**
+     * Takes a phase of a quicker kind. An average that an overload has left behind would otherwise stay for ever: writers wait that long
+     * for abandoned rounds, and so time out before they can measure a write.
+     */
+    void fadeTo(final long quickerNs, final long nowNs) {
+        if (averageNs > Math.max(SLOWEST_DISK_NS, MAX_FACTOR * quickerNs) && nowNs - addedNs > STALE_NS) {
+            approach(quickerNs);
+        }
+    }
+
+    private void approach(final long tookNs) {
         final long sampleNs = Math.max(tookNs, MIN_NS);
         if (averageNs == 0) {
             averageNs = sampleNs;

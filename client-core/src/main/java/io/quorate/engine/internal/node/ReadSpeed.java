@@ -20,6 +20,7 @@ public final class ReadSpeed {
     private static final int FADE_SHIFT = 8;
 
     private volatile long averageNs;
+    private long latestNs;
     private volatile boolean missing;
     private boolean isSpared;
     private int fadesWhileMissing;
@@ -41,6 +42,7 @@ public final class ReadSpeed {
     public void replied(final long replyNs) {
         final long current = averageNs;
         AVERAGE_NS.setOpaque(this, current + ((replyNs - current) >> WEIGHT_SHIFT));
+        latestNs = replyNs;
         if (missing) {
             missing = false;
         }
@@ -67,6 +69,11 @@ public final class ReadSpeed {
     /** Whether a read has failed or was late, and the node has answered none since. */
     public boolean isMissing() {
         return missing;
+    }
+
+    /** The latest reply time, which shows a growing queue sooner than the average. */
+    public long latestNs() {
+        return latestNs;
     }
 
     /** The moving average of reply times. It starts at 0, so that a new node is tried. */

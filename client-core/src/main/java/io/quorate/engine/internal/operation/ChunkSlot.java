@@ -8,7 +8,7 @@ import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.ReplyTrace;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.AdmissionGate;
-import io.quorate.engine.internal.slot.SendWindow;
+import io.quorate.engine.internal.slot.SendWindows;
 import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.WaitingCaller;
@@ -100,7 +100,7 @@ public final class ChunkSlot extends SendingSlot {
     public ChunkSlot(
             final int index,
             final int number,
-            final SendWindow window,
+            final SendWindows windows,
             final AdmissionGate gate,
             final Shards shards,
             final OperationSetup setup,
@@ -113,7 +113,7 @@ public final class ChunkSlot extends SendingSlot {
         super(index, shards, metrics, listener);
         this.keptBytes = (number < USUAL_SLOTS ? Chunk.MAX_KEYS : 1) * Chunk.MAX_ENTRY_BYTES;
         this.isTraced = listener.hearsReplies();
-        this.permit = newPermit(window);
+        this.permit = newPermit(windows);
         this.setup = setup;
         this.handOver = handOver;
         this.reads = reads;
@@ -687,7 +687,7 @@ public final class ChunkSlot extends SendingSlot {
 
     private void reportToWindow() {
         if (permit.count() > 0 && hasStragglerLimit && permit.wantsReport(shard.nowNs())) {
-            permit.report(AdaptiveLimit.End.ANSWERED, permit.count(), keys.bytes(), shard.nowNs());
+            permit.report(AdaptiveLimit.End.ANSWERED, permit.count(), shard.nowNs());
         }
     }
 
@@ -715,7 +715,7 @@ public final class ChunkSlot extends SendingSlot {
             // Otherwise cancelling a burst in order would admit and send the rest of it.
             if (!hasDropped) {
                 reportToWindow();
-                leaveWindow();
+                permit.onChunkDecided(shard.nowNs());
             }
             if (sends.isAnyOpen()) {
                 takeLingeringPlace();

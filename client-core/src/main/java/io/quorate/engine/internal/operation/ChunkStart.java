@@ -8,6 +8,8 @@ import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.engine.internal.window.KeySizes;
+import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.time.Env;
@@ -34,6 +36,7 @@ public final class ChunkStart {
     private final Admission admission;
     private final SlotPool<ChunkSlot> slots;
     private final ReadPlanner reads;
+    private final KeySizes sizes;
     private final Stamps stamps;
     private final OperationAccounting accounting;
 
@@ -46,6 +49,7 @@ public final class ChunkStart {
             final Admission admission,
             final SlotPool<ChunkSlot> slots,
             final ReadPlanner reads,
+            final KeySizes sizes,
             final Stamps stamps,
             final OperationAccounting accounting) {
         this.replication = replication;
@@ -56,6 +60,7 @@ public final class ChunkStart {
         this.admission = admission;
         this.slots = slots;
         this.reads = reads;
+        this.sizes = sizes;
         this.stamps = stamps;
         this.accounting = accounting;
     }
@@ -117,6 +122,13 @@ public final class ChunkStart {
         }
     }
 
+    /** Such a key needs a permit of the other send window. */
+    private boolean readsLargeValue(final ChunkKeys keys, final byte[] key) {
+        return keys.areGets()
+                && sizes.hasSeenLarge()
+                && sizes.guess(keys.ring().hash(key, 0, key.length), 0) == SizeClass.LARGE;
+    }
+
     private boolean tryAddNext(final ChunkKeys keys, final Chunk chunk) {
         final int position = keys.count();
         final byte[] key;
@@ -132,7 +144,7 @@ public final class ChunkStart {
                         && admission.tooFewMembers(keys.operation(), keys.ring(), key, 0, key.length) != null)) {
             return false;
         }
-        if (!chunk.tryClaim(position)) {
+        if (readsLargeValue(keys, key) || !chunk.tryClaim(position)) {
             return false;
         }
         keys.add(key, value);

@@ -12,12 +12,13 @@ import io.quorate.engine.internal.observe.ReplyTrace;
 import io.quorate.engine.internal.operation.Repairs.Repair;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.AdmissionGate;
-import io.quorate.engine.internal.slot.SendWindow;
+import io.quorate.engine.internal.slot.SendWindows;
 import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -116,7 +117,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     public OperationSlot(
             final int index,
             final SlotPool<OperationSlot> slots,
-            final SendWindow window,
+            final SendWindows windows,
             final AdmissionGate gate,
             final Shards shards,
             final CurrentTopology topology,
@@ -133,7 +134,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
         this.gate = gate;
 
-        this.permit = newPermit(window);
+        this.permit = newPermit(windows);
 
         this.topology = topology;
         this.setup = setup;
@@ -204,9 +205,16 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             final long nowNs,
             final @Nullable Shard loop) {
         keyHash = newKeyHash;
+        permit.choose(keyHash, 0);
         if (reads.isWorthAPlan(keyHash) && (areHealthy || ReadPlanner.areAllCapable(current, ringSlot))) {
             reads.plan(state, keyHash, current, ringSlot, nowNs, loop == null ? null : loop.readCosts());
         }
+    }
+
+    /** Chooses the send window of a put or delete, by the bytes of its key and value. */
+    void planWrite(final long ofKeyHash, final long bytes) {
+        permit.sizes().onWritten(ofKeyHash, SizeClass.of(bytes));
+        permit.choose(ofKeyHash, bytes);
     }
 
     /**
@@ -299,7 +307,8 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         // Repairs have their own rate, and a phase of an atomic key belongs to an operation that has begun.
         return operation > OperationCodes.DELETE
                 || (!Permit.isTooLate(state.nowNs(), request.finalDeadlineNs(), timeoutNs)
-                        && (permit.tryTake(shard.reserves(), state.nowNs()) || mayBypassWindow()));
+                        && (permit.tryTake(shard.reserves(), WaitingCaller.progressOf(attachment), state.nowNs())
+                                || mayBypassWindow()));
     }
 
     private void leaveWindow() {
@@ -325,6 +334,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         if (state.isPlanned()) {
             state.postponeHedge(queuedNs);
+            for (int i = 0; permit.limit().isControlled() && i < replicas.count(); i++) {
+                reads.rankUnderOverload(state, keyHash, i, node(i));
+            }
         }
         machine.begin(state, this);
     }
@@ -530,12 +542,22 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     @Override
     public boolean mayHedge(final boolean isLastChance) {
+        boolean awaitsLargeValue = false;
+        boolean awaitsSilentReplica = false;
+        boolean hasOtherReplica = false;
+        boolean hasFasterReplica = false;
         for (int i = 0; i < replicas.count(); i++) {
             if (state.isOutstanding(i)) {
                 reads.missed(state, i, node(i));
+                awaitsLargeValue |= state.asksLargeValue(i);
+                awaitsSilentReplica |= node(i).isSilent(state.nowNs());
+            } else {
+                hasOtherReplica = true;
+                hasFasterReplica |= ReadPlanner.isFarFaster(node(i), elapsedNs() - queuedNs);
             }
         }
-        return reads.mayHedge(isLastChance);
+        final boolean helps = hasFasterReplica || (awaitsSilentReplica && hasOtherReplica);
+        return reads.mayHedge(isLastChance, awaitsLargeValue && !helps);
     }
 
     @Override
@@ -941,12 +963,17 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     }
 
     private void reportToWindow(final int decision) {
+        if (operation == OperationCodes.GET && decision == Decision.OK) {
+            permit.sizes().onRead(keyHash, SizeClass.of(accountedBytes + view.valueLength()));
+        } else if (operation == OperationCodes.GET && decision != Decision.CANCELLED && !permit.isQueued()) {
+            permit.sizes().onReadTimeout(keyHash);
+        }
         if (isShed()) {
             accounting.notSent();
         } else if (decision != Decision.CANCELLED && permit.wantsReport(state.nowNs())) {
             final AdaptiveLimit.End end = decision == Decision.OK ? AdaptiveLimit.End.ANSWERED : endOfFailure();
             if (end != null) {
-                permit.report(end, 1, accountedBytes + view.valueLength(), state.nowNs());
+                permit.report(end, 1, state.nowNs());
             }
         }
     }

@@ -244,6 +244,7 @@ public final class OperationStart {
             if (isPut) {
                 reads.wrote(keyHash, valueLength);
             }
+            slot.planWrite(keyHash, bytes);
             slot.describe(operation, bytes);
             accounting.begun(operation, 1);
             return slot.start(hasVersion ? protocol.put() : protocol.linearizablePut(), keyHash, nowNs);

@@ -2,9 +2,12 @@ package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.slot.Reserves;
 import io.quorate.engine.internal.slot.SendWindow;
+import io.quorate.engine.internal.slot.SendWindows;
 import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.engine.internal.window.Flight;
+import io.quorate.engine.internal.window.KeySizes;
 import io.quorate.engine.internal.window.Progress;
+import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.quorum.internal.OperationLimits;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +38,14 @@ final class Permit {
         NOT_YET
     }
 
-    private final SendWindow window;
-    private final SendWindow.Ticket ticket;
+    private final SendWindows windows;
+    private final SendWindow.Ticket smallTicket;
+    private final SendWindow.Ticket largeTicket;
     private final Flight flight = new Flight();
+
+    // Stored only if they change: with G1, a store of a reference into an old object costs a fence.
+    private SendWindow window;
+    private SendWindow.Ticket ticket;
 
     /** The permits that it holds, without those that its ticket holds. */
     private int count;
@@ -48,9 +56,32 @@ final class Permit {
     private boolean cameLate;
 
     /** See {@link SendWindow#newTicket} for the callbacks. */
-    Permit(final SendWindow window, final Runnable onTurn, final BooleanSupplier isStuck) {
-        this.window = window;
-        this.ticket = window.newTicket(onTurn, isStuck);
+    Permit(final SendWindows windows, final Runnable onTurn, final BooleanSupplier isStuck) {
+        this.windows = windows;
+        this.smallTicket = windows.of(SizeClass.SMALL).newTicket(onTurn, isStuck);
+        this.largeTicket = windows.of(SizeClass.LARGE).newTicket(onTurn, isStuck);
+        this.window = windows.of(SizeClass.SMALL);
+        this.ticket = smallTicket;
+    }
+
+    /** Chooses the window of a single operation. {@code writtenBytes} is 0 for a get. */
+    void choose(final long keyHash, final long writtenBytes) {
+        use(windows.of(windows.sizes().guess(keyHash, writtenBytes)));
+    }
+
+    private void use(final SendWindow chosen) {
+        if (window != chosen) {
+            window = chosen;
+            ticket = isSmall() ? smallTicket : largeTicket;
+        }
+    }
+
+    private boolean isSmall() {
+        return window == windows.of(SizeClass.SMALL);
+    }
+
+    KeySizes sizes() {
+        return windows.sizes();
     }
 
     AdaptiveLimit limit() {
@@ -65,9 +96,13 @@ final class Permit {
     }
 
     /** Takes the permit of a single operation, which its shard may have kept from the previous one. */
-    boolean tryTake(final Reserves reserves, final long nowNs) {
+    boolean tryTake(final Reserves reserves, final @Nullable Progress progress, final long nowNs) {
         limit().beforeStart(1, 0, nowNs);
-        count = reserves.tryTakePermit() ? 1 : 0;
+        if (progress != null) {
+            count = window.tryEnter(progress) ? 1 : 0;
+        } else {
+            count = (isSmall() ? reserves.tryTakePermit() : window.tryEnter(1)) ? 1 : 0;
+        }
         return count != 0;
     }
 
@@ -166,16 +201,15 @@ final class Permit {
         return !isQueued && limit().wantsEnd(nowNs);
     }
 
-    void report(final AdaptiveLimit.End end, final int keys, final long bytes, final long nowNs) {
+    void report(final AdaptiveLimit.End end, final int keys, final long nowNs) {
         flight.weight(keys);
-        flight.addBytes(bytes);
         limit().onEnd(end, flight, nowNs);
     }
 
     // ---- the end
 
     /**
-     * Under overload, the permit lasts until the last reply, provided that every replica {@code isResponsive}. Otherwise the queue to the
+     * Under overload, the permit lasts until the last reply, provided that every replica is responsive. Otherwise the queue to the
      * slowest replica would grow unseen.
      */
     void onSucceeded(final Replicas replicas, final Reserves reserves, final long nowNs) {
@@ -186,11 +220,19 @@ final class Permit {
         }
     }
 
+    /**
+     * A chunk returns its permits with its decision, also under overload. It may hold the whole window, which one slow reply would
+     * otherwise keep shut.
+     */
+    void onChunkDecided(final long nowNs) {
+        release(null, nowNs);
+    }
+
     /** Leaves the queue, or returns the permits. Does nothing if it has neither. A single permit may stay in the {@code reserves}. */
     void release(final @Nullable Reserves reserves, final long nowNs) {
         final int held = count;
         count = 0;
-        if (held == 1 && reserves != null) {
+        if (held == 1 && reserves != null && isSmall()) {
             reserves.returnPermit(nowNs);
         } else if (held > 0) {
             window.leave(held, nowNs);
@@ -201,6 +243,10 @@ final class Permit {
 
     /** Prepares it for the slot's next operation. */
     void clear() {
+        if (!isSmall()) {
+            windows.onLargeEnded();
+            use(windows.of(SizeClass.SMALL));
+        }
         hasTicket = false;
         isQueued = false;
     }

@@ -3,7 +3,7 @@ package io.quorate.engine.internal.operation;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
-import io.quorate.engine.internal.slot.SendWindow;
+import io.quorate.engine.internal.slot.SendWindows;
 import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.Slot;
@@ -45,8 +45,8 @@ abstract class SendingSlot extends Slot {
         this.listener = listener;
     }
 
-    final Permit newPermit(final SendWindow window) {
-        return new Permit(window, () -> shards.tick(id()), () -> shards.stuck().isBetterOffElsewhere(id()));
+    final Permit newPermit(final SendWindows windows) {
+        return new Permit(windows, () -> shards.tick(id()), () -> shards.stuck().isBetterOffElsewhere(id()));
     }
 
     /** What a callback starts waits for callbacks to return. A short such wait must not use up a short timeout. */

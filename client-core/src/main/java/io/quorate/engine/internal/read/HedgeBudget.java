@@ -13,19 +13,24 @@ final class HedgeBudget {
     static final int GETS_PER_HEDGE = 10;
     static final int MAX_SAVED_HEDGES = 1_000;
 
-    private static final long MAX_SAVED_GETS = (long) MAX_SAVED_HEDGES * GETS_PER_HEDGE;
+    private final long maxSavedGets;
 
     /**
      * Each get earns a fraction of a hedge; this counts the gets whose fraction is spent. So a get that does not hedge
      * need not update the budget.
      */
-    private final AtomicLong spentGets = new AtomicLong(-MAX_SAVED_GETS);
+    private final AtomicLong spentGets;
+
+    HedgeBudget(final int maxSavedHedges) {
+        this.maxSavedGets = (long) maxSavedHedges * GETS_PER_HEDGE;
+        this.spentGets = new AtomicLong(-maxSavedGets);
+    }
 
     /** Takes one hedge, given the number of the client's gets so far; false if none is left. */
     boolean take(final long gets) {
         while (true) {
             final long spent = spentGets.get();
-            final long next = Math.max(spent, gets - MAX_SAVED_GETS) + GETS_PER_HEDGE;
+            final long next = Math.max(spent, gets - maxSavedGets) + GETS_PER_HEDGE;
             if (next > gets) {
                 return false;
             }

@@ -41,13 +41,23 @@ public final class ReadPlanner {
     /** More than any reply time. */
     private static final long MISSING_COST = 1L << 60;
 
+    /** Up to this reply time, a node has no queue that is worth spreading the gets for. */
+    private static final long UNQUEUED_NS = 1_000_000;
+
+    /** A link that is only somewhat faster would soon be full too, if all late gets turned to it. */
+    private static final int FAR_FASTER = 16;
+
+    /** Few, since each of these hedges triples the bytes of a get, and all links may be full. */
+    private static final int MAX_SAVED_DOUBTFUL_HEDGES = 2;
+
     private final ReadFanOut fanOut;
     private final String zone;
     private final Env env;
     private final ClientMetrics metrics;
     private final Overload overload;
     private final ValueSizes sizes;
-    private final HedgeBudget budget = new HedgeBudget();
+    private final HedgeBudget budget = new HedgeBudget(HedgeBudget.MAX_SAVED_HEDGES);
+    private final HedgeBudget doubtfulBudget = new HedgeBudget(MAX_SAVED_DOUBTFUL_HEDGES);
     private final HedgeDelay smallDelay;
     private final HedgeDelay largeDelay;
 
@@ -113,6 +123,21 @@ public final class ReadPlanner {
         if (ofBusyLoop == null) {
             keepTimerAwake(isLarge);
         }
+    }
+
+    /**
+     * Ranks a replica anew, for the get of a large value that a shrunken send window has held back. The reply times then show mainly
+     * this client's own past queues, and all links are needed. So chance decides more than they do.
+     */
+    public void rankUnderOverload(final OperationState state, final long keyHash, final int replica, final Node node) {
+        if (isPlannedAsLarge(keyHash)) {
+            final long cost = costOf(node, true);
+            state.planRead().cost(replica, cost >= MISSING_COST ? cost : drawUpTo(drawUpTo(cost)));
+        }
+    }
+
+    private long drawUpTo(final long highest) {
+        return Math.floorMod(env.random(), highest + 1);
     }
 
     /** Whether every get asks every replica, be it only for the version. */
@@ -201,6 +226,7 @@ public final class ReadPlanner {
         boolean isMissing = node.readSpeed().isMissing() || !node.isConnected() || node.isUnhealthy();
         if (isLarge) {
             averageNs = Math.max(averageNs, node.largeValueSpeed().averageNs());
+            averageNs += spreadOf(averageNs);
             isMissing |= node.largeValueSpeed().isMissing();
         }
         final boolean isNear = zone.isEmpty() || zone.equals(node.descriptor().zone());
@@ -211,6 +237,14 @@ public final class ReadPlanner {
         final long nearCost = node.readSpeed().isSpared() ? 2 * averageNs + SPARED_NS : averageNs;
         final long cost = isNear ? nearCost : 2 * averageNs + OTHER_ZONE_NS + (nearCost - averageNs);
         return isMissing ? MISSING_COST + cost : cost;
+    }
+
+    /**
+     * Makes a reply time up to twice as long, by chance. The average lags by that time, so otherwise all gets would go to one replica
+     * until it is overloaded, and then all to the next.
+     */
+    private long spreadOf(final long averageNs) {
+        return averageNs <= UNQUEUED_NS ? 0 : drawUpTo(averageNs - UNQUEUED_NS);
     }
 
     /** Learns how long a replica took for a read of a planned get. */
@@ -232,11 +266,25 @@ public final class ReadPlanner {
         (state.asksLargeValue(replica) ? node.largeValueSpeed() : node.readSpeed()).missed();
     }
 
-    /** Whether a late get may hedge; see {@link io.quorate.quorum.internal.Effects#mayHedge}. */
-    public boolean mayHedge(final boolean isLastChance) {
-        final boolean hedges = (!overload.isShedding() && budget.take(metrics.value(Counter.GETS))) || isLastChance;
+    /**
+     * Whether a late get may hedge; see {@link io.quorate.quorum.internal.Effects#mayHedge}. A hedge {@code isDoubtful} if it asks for a
+     * large value, and no other replica is known to be faster.
+     */
+    public boolean mayHedge(final boolean isLastChance, final boolean isDoubtful) {
+        final boolean isPaid =
+                !overload.isShedding() && (isDoubtful ? doubtfulBudget : budget).take(metrics.value(Counter.GETS));
+        final boolean hedges = isPaid || (isLastChance && !isDoubtful);
         metrics.increment(hedges ? Counter.HEDGES : Counter.HEDGES_DENIED);
         return hedges;
+    }
+
+    /** Whether a replica would probably have sent a large value in a small part of the time that a get has waited. */
+    public static boolean isFarFaster(final Node node, final long waitedNs) {
+        return FAR_FASTER
+                        * Math.max(
+                                node.largeValueSpeed().averageNs(),
+                                node.readSpeed().latestNs())
+                < waitedNs;
     }
 
     /** Learns from a put. */

@@ -332,6 +332,7 @@ public final class RingManager implements RingWatcher {
             final RingState state = RingStateCodec.decode(reply.bytes(), reply.valueOffset(), reply.valueLength());
             node.reported(state);
             node.clock().heard(reply.nodeWallMs(), nowNs, nowNs - request.askedNs());
+            overload.onRingAnswer(nowNs - request.askedNs());
             problem = adopt(node, state, new StoreId(reply.incarnationHigh(), reply.incarnationLow()));
         } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
             problem = "its ring state is invalid: " + e.getMessage();

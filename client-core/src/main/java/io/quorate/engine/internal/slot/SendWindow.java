@@ -2,8 +2,10 @@ package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.engine.internal.window.Progress;
+import io.quorate.engine.internal.window.SizeClass;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,7 @@ public final class SendWindow implements AdaptiveLimit.Load {
     }
 
     private final Client client;
+    private final LongSupplier endedCount;
     private final AdaptiveLimit limit;
     private final AtomicInteger admitted = new AtomicInteger();
     private volatile @Nullable Ticket first;
@@ -55,8 +58,18 @@ public final class SendWindow implements AdaptiveLimit.Load {
     private int queuedPermits;
 
     public SendWindow(final Client client, final AdaptiveLimit.Settings settings, final long nowNs) {
+        this(client, SizeClass.SMALL, client::endedCount, settings, nowNs);
+    }
+
+    SendWindow(
+            final Client client,
+            final SizeClass size,
+            final LongSupplier endedCount,
+            final AdaptiveLimit.Settings settings,
+            final long nowNs) {
+        this.endedCount = endedCount;
         this.client = client;
-        this.limit = new AdaptiveLimit(settings, 1, this, nowNs);
+        this.limit = new AdaptiveLimit(settings, size, this, nowNs);
     }
 
     /**
@@ -84,7 +97,7 @@ public final class SendWindow implements AdaptiveLimit.Load {
 
     @Override
     public long endedCount() {
-        return client.endedCount();
+        return endedCount.getAsLong();
     }
 
     /** Admits no more waiters. They would begin just before the client closes, and end in doubt. */
@@ -100,6 +113,15 @@ public final class SendWindow implements AdaptiveLimit.Load {
     /** Takes permits if so many are free and nobody waits. */
     public boolean tryEnter(final int permits) {
         return first == null && take(permits, limit.get());
+    }
+
+    /** As {@link #tryEnter(int)}, for one key of a batch or a watch. */
+    public boolean tryEnter(final Progress progress) {
+        final boolean hasEntered = first == null && take(1, limit.getFor(progress));
+        if (hasEntered && limit.get() != AdaptiveLimit.NONE) {
+            progress.noteBegun();
+        }
+        return hasEntered;
     }
 
     /** Returns permits from {@link #tryEnter}. */

@@ -1,5 +1,7 @@
 package io.quorate.engine.internal.window;
 
+import io.quorate.engine.internal.Chunk;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Open,</b> while some answers are prompt. It sets no limit, so a slow minority of nodes changes nothing.
  *   <li><b>Bounded,</b> once none is. A pause, a longer route and a slow disk all look like the start of an overload, so the client
  *       keeps its rate. The limit only keeps the load from growing beyond what the nodes have shown that they answer within a timeout.
- *   <li><b>Controlled,</b> once the delay keeps rising, or an operation times out. {@link Aimd} then shortens the nodes' queues.
+ *   <li><b>Controlled,</b> once the delay keeps rising, or an operation times out while no answer is timely. {@link Aimd} then shortens
+ *       the nodes' queues. The limit opens when no call has run out of time for a while.
  * </ol>
  *
  * <p><b>Threads.</b> Thread-safe. While it is open, an operation costs a comparison at its start and at its end.
@@ -19,12 +22,12 @@ public final class AdaptiveLimit {
     /** The limit while it is open. */
     public static final int NONE = Integer.MAX_VALUE;
 
-    /** An answer is prompt within this share of the timeout, beyond the baseline RTT. */
-    private static final int PROMPT_SHARE = 16;
-
     private static final int CHECKS_PER_PROMPT = 8;
-    private static final int SILENT_TIMEOUTS = 3;
-    private static final int CALM_TIMEOUTS = 5;
+
+    /** A bound that is so full, with answers that take so much of its horizon, will soon be too small. */
+    private static final double FULL_SHARE = 0.6;
+
+    private static final double SLOW_SHARE = 0.67;
 
     /** What it limits. The methods take no lock, and any thread calls them. */
     public interface Load {
@@ -57,20 +60,15 @@ public final class AdaptiveLimit {
     }
 
     /** The client's request timeout, which is the scale of all delays, and whether the limit adapts at all. */
-    public record Settings(long timeoutNs, boolean isAdaptive) {
-        /** Such a call also fails in a pause that the others outlast. */
-        boolean isHurried(final long ofCallNs) {
-            return ofCallNs < timeoutNs / 2;
-        }
-    }
+    public record Settings(long timeoutNs, boolean isAdaptive) {}
 
-    private final Settings settings;
-    private final int phases;
+    private final boolean isAdaptive;
+    private final Scale scale;
+    private final SizeClass size;
     private final Load load;
-    private final long promptNs;
     private final BaselineRtt baseline;
+    private final LatestAnswers answers;
     private final RecentEnds recent;
-    private final DelayTrend trend;
     private final Bound bound;
     private final Shedding shedding;
 
@@ -78,46 +76,50 @@ public final class AdaptiveLimit {
     private volatile int limit = NONE;
     private volatile long openUntilNs;
     private volatile long nextCheckNs;
-    /** The time that a waiter needs for each phase; 0 unless the limit is controlled. */
+    /** The time that a waiter needs; 0 unless the limit is controlled. */
     private volatile long neededNs;
 
     private @Nullable Aimd control;
-    private long risenNs;
-    private long dipNs;
     private long endedNs;
-    private long answeredNs;
-    private volatile long lateAnswerNs;
-    private long promptAnswerNs;
-    private volatile long answerDelayNs;
-    private long pressedNs;
+    private AdaptiveLimit[] ofLargeValues = {};
 
-    /** An operation usually reports as many ends as it has {@code phases}. */
-    public AdaptiveLimit(final Settings settings, final int phases, final Load load, final long nowNs) {
-        this.settings = settings;
-        this.phases = phases;
+    public AdaptiveLimit(final Settings settings, final SizeClass size, final Load load, final long nowNs) {
+        this.isAdaptive = settings.isAdaptive();
+        this.scale = new Scale(settings.timeoutNs());
+        this.size = size;
         this.load = load;
-        this.promptNs = settings.timeoutNs() / PROMPT_SHARE;
-        this.baseline = new BaselineRtt(promptNs, settings.timeoutNs() / 4, horizonOf(settings.timeoutNs()));
-        this.recent = new RecentEnds(horizonOf(settings.timeoutNs()), nowNs);
-        this.trend = new DelayTrend(promptNs);
+        this.baseline = new BaselineRtt(scale);
+        this.answers = new LatestAnswers(scale, nowNs);
+        this.recent = new RecentEnds(scale.timeoutNs(), nowNs);
+        this.bound = new Bound(scale, nowNs);
+        this.shedding = new Shedding(this, scale, isAdaptive, nowNs);
         this.openUntilNs = nowNs;
-        this.shedding = new Shedding(this, settings, nowNs);
         this.nextCheckNs = nowNs;
-        this.lateAnswerNs = nowNs - SILENT_TIMEOUTS * settings.timeoutNs();
-        this.risenNs = nowNs - settings.timeoutNs();
-        this.dipNs = risenNs;
-        this.bound = new Bound(promptNs, nowNs);
-        this.answeredNs = nowNs;
-        this.promptAnswerNs = nowNs;
     }
 
-    /** The bound is what the nodes can answer in this time. */
-    private static long horizonOf(final long timeoutNs) {
-        return timeoutNs - timeoutNs / 4;
+    /** Tells it all limits of its client, before that is shared. */
+    void shareLinksWith(final List<AdaptiveLimit> all) {
+        ofLargeValues = all.stream()
+                .filter(other -> size == SizeClass.SMALL && other.size == SizeClass.LARGE)
+                .toArray(AdaptiveLimit[]::new);
     }
 
     public int get() {
-        return limit;
+        final int present = limit;
+        if (present != NONE && stage == Stage.BOUNDED) {
+            for (final AdaptiveLimit large : ofLargeValues) {
+                if (large.load.inFlight() > 0) {
+                    // The delay is probably that of the large values, whose own limit has to lower it.
+                    return (int) Math.min(NONE, 2L * present);
+                }
+            }
+        }
+        return present;
+    }
+
+    /** {@return the limit if it is controlled, and otherwise {@link #NONE}} */
+    public int underOverload() {
+        return isControlled() ? limit : NONE;
     }
 
     /**
@@ -126,21 +128,25 @@ public final class AdaptiveLimit {
      */
     public int getFor(final @Nullable Progress progress) {
         final boolean hasBegun = progress != null && progress.hasBegun();
-        return hasBegun && answerDelayNs < settings.timeoutNs() / 2 ? Math.max(limit, Bound.LOWEST) : limit;
+        if (hasBegun && stage == Stage.BOUNDED) {
+            return (int) Math.min(NONE, (long) get() + Chunk.MAX_KEYS);
+        }
+        return hasBegun && answers.rttNs() < scale.timeoutNs() / 2 ? Math.max(get(), Bound.LOWEST) : get();
     }
 
     /** Whether calls wait, or answers are late. */
     public boolean isClusterBehind() {
-        return stage != Stage.OPEN || load.hasWaiters();
+        return holdsCallsBack() || (stage == Stage.BOUNDED && load.inFlight() > 0);
     }
 
-    /** Whether the nodes answer late, and are not just silent. The queues at the start of an overload take a while to drain. */
+    /** Whether the nodes answer late, and are not just silent. */
     boolean isServedSlowly(final long nowNs) {
-        return nowNs - lateAnswerNs < (isControlled() ? SILENT_TIMEOUTS : 1) * settings.timeoutNs();
+        return answers.wasOneLateWithin(isControlled() ? LatestAnswers.DRAINING_TIMEOUTS : 1, nowNs);
     }
 
     synchronized boolean isServedPromptly(final long nowNs) {
-        return nowNs - promptAnswerNs < settings.timeoutNs() / 4 && answerDelayNs < settings.timeoutNs() / 4;
+        return Math.max(answers.silenceNs(nowNs), answers.rttNs()) < scale.timeoutNs() / 4
+                && baseline.isPrompt(answers.rttNs());
     }
 
     boolean holdsCallsBack() {
@@ -153,23 +159,19 @@ public final class AdaptiveLimit {
 
     /** Whether it is controlled, and even the quorum of this operation had to wait. */
     public boolean hasMetQueue(final Flight flight, final long nowNs) {
-        return isControlled() && flight.delayNs(nowNs) > baseline.ns() + promptNs / CHECKS_PER_PROMPT;
-    }
-
-    /** Whether the end of this phase, which may not be the last, would give too good a picture. */
-    public boolean awaitsLastPhase(final Flight flight, final long nowNs) {
-        return isControlled() || (stage == Stage.BOUNDED && flight.delayNs(nowNs) < answerDelayNs / 2);
+        return isControlled() && flight.rttNs(nowNs) > baseline.lowestNs() + scale.promptNs() / CHECKS_PER_PROMPT;
     }
 
     /**
-     * The time that the phase after this one needs; 0 unless the limit is controlled and this one was slow. A lone operation needs less, or its client
+     * The time that the phase after this one needs; 0 unless the limit is controlled and this one was slow. With small values it is always
+     * 0: their first phase is half of the cost, so giving up after it wastes too much capacity. A lone operation needs less, or its client
      * would lose its share.
      */
     public long nextPhaseNs(final Flight flight, final long nowNs) {
-        if (!isControlled() || flight.delayNs(nowNs) <= promptNs) {
+        if (size == SizeClass.SMALL || !isControlled() || flight.rttNs(nowNs) <= scale.promptNs()) {
             return 0;
         }
-        final long delayNs = Math.max(flight.delayNs(nowNs), answerDelayNs);
+        final long delayNs = Math.max(flight.rttNs(nowNs), answers.rttNs());
         return load.inFlight() > 1 ? delayNs + delayNs / 2 : delayNs - delayNs / 4;
     }
 
@@ -183,17 +185,17 @@ public final class AdaptiveLimit {
 
     /** With less time left, an operation might end in doubt. It is 0 unless the limit is controlled. */
     long neededNs() {
-        return phases * neededNs;
+        return neededNs;
     }
 
     /** How long an operation takes, by the last answer. */
     long lastOperationNs() {
-        return phases * answerDelayNs;
+        return answers.durationNs();
     }
 
     /** Comes before an operation of so many keys asks for the limit. {@code startingCount} others have passed, but are not in flight yet. */
     public void beforeStart(final int weight, final int startingCount, final long nowNs) {
-        if (nowNs - openUntilNs > 0 && settings.isAdaptive() && (!isControlled() || load.inFlight() == 0)) {
+        if (nowNs - openUntilNs > 0 && isAdaptive && (!isControlled() || load.inFlight() == 0)) {
             withoutPromptAnswer(weight, startingCount, nowNs);
         }
     }
@@ -209,7 +211,7 @@ public final class AdaptiveLimit {
         } else if (stage == Stage.OPEN) {
             stage = Stage.BOUNDED;
             final int starting = load.inFlight() + startingCount + weight;
-            limit = bound.begin(Math.max(starting, recent.count(load.endedCount(), nowNs)), nowNs);
+            limit = bound.begin(starting, recent.count(load.endedCount(), nowNs), nowNs);
         } else if (bound.isBurst(weight, load.hasWaiters(), nowNs)) {
             // It gets the same chance as from an idle client.
             open(nowNs);
@@ -219,124 +221,146 @@ public final class AdaptiveLimit {
     private void open(final long nowNs) {
         stage = Stage.OPEN;
         limit = NONE;
-        openUntilNs = nowNs + baseline.ns() + promptNs;
+        // A burst of large values fills a link within one round trip.
+        openUntilNs = nowNs + (size == SizeClass.SMALL ? baseline.usualNs() : 0) + scale.promptNs();
         recent.note(load.endedCount(), nowNs);
     }
 
     /** Whether it needs {@link #onEnd}. While answers are prompt, a few of them tell enough. */
     public boolean wantsEnd(final long nowNs) {
-        return nowNs - nextCheckNs >= 0 && settings.isAdaptive();
+        return nowNs - nextCheckNs >= 0 && isAdaptive;
     }
 
-    /** Takes the end of an operation or phase. */
+    /** Takes the round trip of a request outside the window, which is all that a client knows before its first answer. */
+    synchronized void onFirstRoundTrip(final long rttNs) {
+        if (answers.rttNs() == 0) {
+            baseline.raiseTo(rttNs);
+        }
+    }
+
+    /** Takes the end of a phase that may not be the last. Only a first phase can show distance before its operation has ended. */
+    public void onPhaseEnd(final Flight flight, final long nowNs) {
+        if (wantsEnd(nowNs)) {
+            takePhase(flight, nowNs);
+        }
+    }
+
+    private synchronized void takePhase(final Flight flight, final long nowNs) {
+        if (control != null) {
+            control.onPhaseEnd(flight, nowNs);
+            follow(control);
+            return;
+        }
+        openIfDistant(flight, nowNs);
+        // A small prepare may be quick while accepts are slow.
+        if (stage == Stage.OPEN
+                && baseline.isPrompt(flight.rttNs(nowNs))
+                && flight.rttNs(nowNs) >= answers.rttNs() / 2) {
+            open(nowNs);
+        }
+    }
+
+    private void openIfDistant(final Flight flight, final long nowNs) {
+        final long rttNs = flight.rttNs(nowNs);
+        if (stage == Stage.BOUNDED && flight.isInFirstPhase() && bound.showsDistance(flight, rttNs)) {
+            baseline.raiseTo(rttNs);
+            open(nowNs);
+        }
+    }
+
+    /** Takes the end of an operation. */
     public synchronized void onEnd(final End end, final Flight flight, final long nowNs) {
-        final long delayNs = flight.delayNs(nowNs);
+        final long rttNs = flight.rttNs(nowNs);
         if (end == End.ANSWERED) {
-            answeredNs = nowNs;
-            answerDelayNs = delayNs;
-            if (delayNs > promptNs) {
-                lateAnswerNs = nowNs;
-            }
-            promptAnswerNs = baseline.isPrompt(delayNs) ? nowNs : promptAnswerNs;
-            baseline.lowerTo(isControlled() ? delayNs : flight.distanceNs(nowNs));
+            answers.add(flight, baseline.lowestNs(), nowNs);
+            baseline.lowerTo(rttNs);
         }
         endedNs = nowNs;
         final boolean isInTime = end == End.ANSWERED || end == End.FAILED;
+        if (control != null && !isInTime && answers.haveOvertaken(flight)) {
+            // Only some nodes are slow or hung. Cuts for the sake of their keys would harm the others.
+            return;
+        }
         if (control != null) {
-            final boolean isLate = control.onEnd(isInTime, flight, nowNs);
-            pressedNs = isLate || isPressing() ? nowNs : pressedNs;
+            control.onEnd(isInTime, flight, nowNs);
             follow(control);
             tick(nowNs);
         } else if (isInTime) {
-            onAnswer(flight, delayNs, nowNs);
-        } else if (showsOverload(end, flight, delayNs, nowNs)) {
-            beginControl(Math.max(delayNs, answerDelayNs), nowNs);
+            onAnswer(flight, rttNs, nowNs);
+        } else if (showsOverload(end, flight, nowNs)) {
+            beginControl(Math.max(rttNs, answers.rttNs()), nowNs);
         }
         if (!isInTime) {
             shedding.onFailure(flight.timeoutNs(), nowNs);
         }
     }
 
-    private void onAnswer(final Flight flight, final long delayNs, final long nowNs) {
-        final DelayTrend.Finding finding = trend.add(flight, delayNs);
+    private void onAnswer(final Flight flight, final long rttNs, final long nowNs) {
+        openIfDistant(flight, nowNs);
+        // Then the bound itself keeps the delay level.
         final boolean holdsCallsBack = stage == Stage.BOUNDED && load.hasWaiters() && load.inFlight() >= limit / 2;
         if (!holdsCallsBack) {
-            baseline.observe(flight.distanceNs(nowNs), nowNs);
+            baseline.observe(rttNs, nowNs);
         }
-        if (baseline.isPrompt(delayNs) && !holdsCallsBack) {
+        if (baseline.isPrompt(rttNs) && !holdsCallsBack) {
             open(nowNs);
             // An answer that is nearly late vouches for a shorter time.
-            openUntilNs = nowNs + baseline.ns() + promptNs - Math.max(0, delayNs - baseline.ns()) / 2;
-            nextCheckNs = nowNs + promptNs / CHECKS_PER_PROMPT;
+            openUntilNs -= Math.max(0, rttNs - baseline.usualNs()) / 2;
+            nextCheckNs = nowNs + scale.promptNs() / CHECKS_PER_PROMPT;
         } else if (stage == Stage.BOUNDED) {
-            onAnswerWithinBound(finding, flight, delayNs, nowNs);
+            onLateAnswer(flight, nowNs);
         }
     }
 
-    private void onAnswerWithinBound(
-            final DelayTrend.Finding finding, final Flight flight, final long delayNs, final long nowNs) {
-        final long horizonNs = horizonOf(Math.max(flight.timeoutNs(), settings.timeoutNs()));
-        // The queue of a burst rises too, but nothing adds to it.
-        final boolean keepsSending = bound.ageNs(flight) > promptNs || isPressing();
-        final boolean areAllSlow = delayNs > horizonNs / (1 + phases) && nowNs - promptAnswerNs > 2 * promptNs;
-        dipNs = finding == DelayTrend.Finding.DIP ? nowNs : dipNs;
-        risenNs = (finding == DelayTrend.Finding.RISING || hasStandingQueue(flight, nowNs)) && keepsSending
-                ? nowNs
-                : risenNs;
-        // Not only at a step, or the clients that act first would leave the nodes to the others.
-        if (areAllSlow && nowNs - risenNs < settings.timeoutNs() / 2) {
-            beginControl(delayNs, nowNs);
-        } else if (finding == DelayTrend.Finding.LEVEL
-                && !baseline.isPrompt(delayNs)
-                && bound.ageNs(flight) < delayNs) {
-            // The first round has shown that the delay does not depend on this client's load.
-            baseline.set(delayNs);
-            open(nowNs);
+    private void onLateAnswer(final Flight flight, final long nowNs) {
+        final long horizonNs = new Scale(Math.max(flight.timeoutNs(), scale.timeoutNs())).horizonNs();
+        final long durationNs = flight.durationNs(nowNs);
+        final boolean isRising = durationNs > SLOW_SHARE * horizonNs && answers.keepSlowing();
+        // The bound itself may keep the delay just below that. Other clients would then yield, and this one would not.
+        final boolean isHeldLevel = load.hasWaiters() && durationNs > horizonNs / 2 && answers.staySlow(nowNs);
+        if (load.inFlight() >= FULL_SHARE * get()
+                && (isRising || isHeldLevel)
+                && !areLargeValuesToBlame(Long.MAX_VALUE, nowNs)) {
+            beginControl(flight.rttNs(nowNs), nowNs);
         } else {
-            // By Little's law, the nodes have served what was in flight within this delay.
-            final double proven = (double) flight.inFlight() * horizonNs / delayNs / phases;
-            limit = bound.approach(proven, flight.weight());
+            // By Little's law, the nodes have served what was in flight within this duration.
+            final double factor = (horizonNs + baseline.lowestNs() * flight.roundTrips(nowNs)) / durationNs;
+            limit = bound.approach(flight.inFlight() * factor, flight.weight());
         }
+    }
+
+    /** Whether a timeout is due to queues at all nodes, and not to an outage, a few slow nodes, or a hurried caller. */
+    private boolean showsOverload(final End end, final Flight flight, final long nowNs) {
+        final boolean hasLoad = load.inFlight() >= Bound.LOWEST || load.hasWaiters();
+        final boolean isOutage = end == End.NO_QUORUM && answers.haveStopped(nowNs);
+        final boolean isHurried = scale.isHurried(flight.timeoutNs())
+                && Math.min(answers.silenceNs(nowNs), nowNs - openUntilNs) < scale.timeoutNs();
+        final boolean hasOtherCause = isOutage
+                || isHurried
+                || answers.areSomeTimely(nowNs)
+                || areLargeValuesToBlame(LatestAnswers.DRAINING_TIMEOUTS * scale.timeoutNs(), nowNs);
+        return stage == Stage.BOUNDED && hasLoad && !baseline.isPrompt(flight.rttNs(nowNs)) && !hasOtherCause;
     }
 
     /**
-     * Rounds with large values queue in waves, so some clients see no steps. Once the others have yielded, the queue stops growing, but
-     * stays. With small values, such delays rather come from uneven routes or disks.
+     * Whether the large values of this client must yield first, since they have queues and the small calls have not grown. That holds for so
+     * long after the large ones have begun to yield.
      */
-    private boolean hasStandingQueue(final Flight flight, final long nowNs) {
-        return phases > 1
-                && flight.isLarge()
-                && nowNs - promptAnswerNs > settings.timeoutNs()
-                && nowNs - dipNs < settings.timeoutNs() / 2;
+    private boolean areLargeValuesToBlame(final long forNs, final long nowNs) {
+        for (final AdaptiveLimit large : ofLargeValues) {
+            if (large.isControlled() ? large.shedding.controlledNs(nowNs) < forNs : large.isClusterBehind()) {
+                return !load.hasWaiters();
+            }
+        }
+        return false;
     }
 
-    private void beginControl(final long delayNs, final long nowNs) {
+    private void beginControl(final long rttNs, final long nowNs) {
+        final double rate = Math.max(answers.servedRate(), bound.formerRate());
         shedding.onControl(nowNs);
-        baseline.lowerTo(settings.timeoutNs() / 4);
-        control = new Aimd(settings.timeoutNs(), baseline, load.inFlight(), delayNs, nowNs);
-        pressedNs = nowNs;
+        control = new Aimd(scale, size, baseline, new Aimd.Onset(load.inFlight(), rate, rttNs, answers.rttNs()), nowNs);
         follow(control);
         stage = Stage.CONTROLLED;
-    }
-
-    private boolean showsOverload(final End end, final Flight flight, final long delayNs, final long nowNs) {
-        final long timeoutNs = settings.timeoutNs();
-        final long silenceNs = nowNs - answeredNs;
-        final boolean isOutage = end == End.NO_QUORUM && silenceNs > timeoutNs / 2;
-        final boolean isHurried =
-                settings.isHurried(flight.timeoutNs()) && Math.min(silenceNs, nowNs - openUntilNs) < timeoutNs;
-        final boolean areOthersPrompt = nowNs - promptAnswerNs < timeoutNs / 2;
-        final boolean hasLoad = load.inFlight() >= Bound.LOWEST || load.hasWaiters();
-        return stage == Stage.BOUNDED
-                && hasLoad
-                && !baseline.isPrompt(delayNs)
-                && !isOutage
-                && !isHurried
-                && !areOthersPrompt;
-    }
-
-    private boolean isPressing() {
-        return load.hasWaiters() && load.inFlight() >= limit - 1;
     }
 
     private void follow(final Aimd present) {
@@ -344,18 +368,20 @@ public final class AdaptiveLimit {
         neededNs = present.neededNs();
     }
 
-    /** Opens a controlled limit that has held nothing back, and seen nothing late, for a while. */
+    /** Opens a controlled limit once no call waits, and none has run out of time for a while. */
     synchronized void tick(final long nowNs) {
-        if (control != null && nowNs - endedNs > settings.timeoutNs() && isPressing()) {
+        if (control == null) {
+            return;
+        }
+        if (nowNs - endedNs > scale.timeoutNs() && load.hasWaiters() && load.inFlight() >= limit - 1) {
             // Only calls with a longer timeout can hang for so long. They must not keep all others out.
             endedNs = nowNs;
             control.raiseTo(load.inFlight() + 1);
             follow(control);
         }
-        // While some answers are still slow, this client may only have had luck with its connections.
-        final boolean areAllPrompt = nowNs - lateAnswerNs > settings.timeoutNs();
-        final long calmNs = (areAllPrompt ? 1 : CALM_TIMEOUTS) * settings.timeoutNs();
-        if (control != null && nowNs - pressedNs > calmNs && !isPressing()) {
+        // A client whose answers are still slow, or few, may only have had luck, so it waits twice as long.
+        final boolean isSure = control.isIdle() && answers.servedRate() * scale.timeoutNs() >= 2 * Bound.LOWEST;
+        if (!load.hasWaiters() && shedding.calmNs(nowNs) > (isSure ? 1 : 2) * scale.timeoutNs()) {
             control = null;
             neededNs = 0;
             // The calls that were not sent prove no capacity.

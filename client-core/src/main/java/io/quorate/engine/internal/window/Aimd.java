@@ -1,103 +1,84 @@
 package io.quorate.engine.internal.window;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * The limit during one overload. It keeps the delay below a goal, like TCP: it halves once per round while answers are late, and
- * rises slowly otherwise. Clients that share nodes see the same delay, so their limits converge.
+ * The limit during one overload. It keeps the round trip below a goal, like TCP: it halves once per round while answers are late, and
+ * rises slowly otherwise. Clients that share nodes see the same delay, so their limits converge. Cuts that prove {@linkplain FutileCuts
+ * futile} are undone.
  *
  * <p><b>Threads.</b> Under the lock of its {@link AdaptiveLimit}.
  */
 final class Aimd {
-    /** The goal is this share of the timeout, beyond the baseline RTT. */
-    private static final int QUEUE_SHARE = 8;
-    /** Below this share of the allowed queue, the limit doubles in each round. */
-    private static final int IDLE_SHARE = 4;
-    /** So many late answers to single operations show a delay that this client does not cause. */
-    private static final int LATE_ALONE = 3;
+    /** A round adds this times the square root of the limit, so that small limits catch up, and large ones move. */
+    private static final double STEP = 0.5;
 
-    /** The mean leans to slow answers, since in a large cluster only the keys of the busiest nodes have those. */
+    /** The means lean to slow answers, since in a large cluster only the keys of the busiest nodes have those. */
     private static final double RISE = 0.5;
 
     private static final double FASTEST_FALL = 0.25;
 
-    /** A round adds this times the square root of the limit, so that small limits catch up, and large ones move. */
-    private static final double STEP = 0.5;
-    /** If so many of the last answers have met no queue, the late ones have another cause. */
-    private static final double NEARLY_ALL = 0.85;
+    /**
+     * How an overload began.
+     *
+     * @param rate the operations per nanosecond that the nodes have served before it
+     * @param rttNs the longest delay so far, which may be that of a timeout
+     * @param answerRttNs the delay of the last answer
+     */
+    record Onset(int inFlight, double rate, long rttNs, long answerRttNs) {}
 
-    /** The same, once some keys have proved slow even without load. Cuts for their sake would only harm the others. */
-    private static final double MANY = 0.3;
+    /** The limit and the baseline RTT before cuts were undone, and the baseline RTT after that. */
+    private record Undo(double limit, long baselineNs, long raisedNs) {}
 
-    private static final int SHARE_ANSWERS = 32;
-
-    private final long queueNs;
+    private final Scale scale;
+    private final SizeClass size;
     private final BaselineRtt baseline;
+    private final FutileCuts futileCuts;
     private final long beganNs;
+
     private double limit;
-    private double meanNs;
-    private double idleShare;
-    private boolean hasSlowKeys;
+    private double meanRttNs;
+    private double meanDurationNs;
+    private double meanRoundTrips = 1;
+    private double formerRate;
     private long cutNs;
     /** By then the queue that caused the last cut is gone, and the other clients have cut too. */
     private long drainedNs;
 
     private long lateNs;
+    /** A delay that cuts did not lower, although some answers are quicker. Each later cut halves it. */
+    private long toleratedNs;
 
-    // Since the limit has reached 1.
-    private int lateAloneCount;
-    private int idleAloneCount;
-    private long lowestAloneNs = Long.MAX_VALUE;
+    private @Nullable Undo undo;
 
-    Aimd(final long timeoutNs, final BaselineRtt baseline, final int inFlight, final long delayNs, final long nowNs) {
-        this.queueNs = Math.max(1, timeoutNs / QUEUE_SHARE);
+    Aimd(final Scale scale, final SizeClass size, final BaselineRtt baseline, final Onset onset, final long nowNs) {
+        this.scale = scale;
         this.baseline = baseline;
+        this.futileCuts = new FutileCuts(scale, onset.inFlight(), onset.answerRttNs(), nowNs);
+        this.size = size;
         this.beganNs = nowNs;
         this.lateNs = nowNs;
+        this.formerRate = onset.rate();
         // Only this cut follows the delay. If later ones did, a client that meets the rest of this queue would fall far
         // behind the others.
-        this.limit = inFlight * Math.min(1, (double) goalNs() / delayNs);
-        this.meanNs = (double) baseline.ns();
-        cut((double) delayNs, nowNs);
+        this.limit = onset.inFlight() * Math.min(1, (double) goalNs() / onset.rttNs());
+        this.meanRttNs = (double) baseline.usualNs();
+        this.meanDurationNs = (double) onset.rttNs();
+        cut(onset.rttNs(), nowNs);
     }
 
     int limit() {
         return (int) limit;
     }
 
-    /** With less time left, a phase might end in doubt. One step of a small limit changes the delay much. */
+    /** With less time left, an operation might end in doubt. One step of a small limit changes the delay much. */
     long neededNs() {
-        return (long) (2 * Math.max(0.75 * queueNs, meanNs * (1 + 2 / limit)));
+        return (long) (2 * Math.max(0.75 * scale.queueNs(), meanDurationNs * (1 + 2 / limit)));
     }
 
-    private long goalNs() {
-        return baseline.ns() + Math.max(queueNs, baseline.ns() / 2);
-    }
-
-    /** Returns whether the operation was late because of a queue. */
-    boolean onEnd(final boolean isAnswered, final Flight flight, final long nowNs) {
-        final long delayNs = flight.delayNs(nowNs);
-        final boolean isLate = delayNs > goalNs();
-        if (flight.sentNs() - beganNs < 0 || !(isAnswered || isLate)) {
-            return isLate;
-        }
-        idleShare += ((isIdle((double) delayNs) ? 1 : 0) - idleShare) / SHARE_ANSWERS;
-        if (isLate && idleShare > (hasSlowKeys ? MANY : NEARLY_ALL)) {
-            return false;
-        }
-        final double fall = Math.min(FASTEST_FALL, 2 * flight.weight() / limit);
-        meanNs += (delayNs - meanNs) * ((double) delayNs > meanNs ? RISE : fall);
-        lateNs = isLate ? nowNs : lateNs;
-        // What was sent before the last cut says nothing of its effect.
-        if (flight.sentNs() - cutNs >= 0) {
-            if (limit() == 1) {
-                noteAlone(isAnswered, delayNs);
-            }
-            if (isLate && flight.sentNs() - drainedNs >= 0) {
-                cut(Math.max(meanNs, (double) goalNs()), nowNs);
-            } else if (nowNs - lateNs > queueNs / 2 && isInUse(flight)) {
-                raise(flight.weight(), Math.max(meanNs, (double) delayNs), nowNs);
-            }
-        }
-        return isLate;
+    /** Whether the nodes' queues are nearly empty. */
+    boolean isIdle() {
+        return isIdle(meanRttNs);
     }
 
     /** Makes space beside operations that do not end. */
@@ -105,50 +86,122 @@ final class Aimd {
         limit = Math.max(limit, lowest);
     }
 
+    /** Takes the end of a phase that may not be the last. */
+    void onPhaseEnd(final Flight flight, final long nowNs) {
+        if (flight.sentNs() - beganNs >= 0) {
+            undoesCuts(true, flight.rttNs(nowNs) > goalNs(), flight, nowNs);
+        }
+    }
+
+    void onEnd(final boolean isAnswered, final Flight flight, final long nowNs) {
+        if (flight.sentNs() - beganNs < 0) {
+            return;
+        }
+        final long rttNs = flight.rttNs(nowNs);
+        final long durationNs = flight.durationNs(nowNs);
+        final boolean isLate =
+                rttNs > goalNs() || (!isAnswered && durationNs > scale.horizonNs() && !isIdle((double) rttNs));
+        if (!isAnswered && !isLate) {
+            // It began with too little time, so it shows only that operations need longer.
+            meanDurationNs = Math.max(meanDurationNs, (double) durationNs);
+            return;
+        }
+        meanRoundTrips += (flight.roundTrips(nowNs) - meanRoundTrips) * FASTEST_FALL;
+        meanRttNs = nextMean(meanRttNs, (double) rttNs, flight.weight());
+        meanDurationNs = nextMean(meanDurationNs, (double) durationNs, flight.weight());
+        if (undoesCuts(isAnswered, isLate, flight, nowNs)) {
+            return;
+        }
+        lateNs = isLate ? nowNs : lateNs;
+        // What was sent before the last cut says nothing of its effect.
+        if (flight.sentNs() - cutNs < 0) {
+            return;
+        }
+        if (isLate && flight.sentNs() - drainedNs >= 0) {
+            cut(Math.max((long) meanRttNs, goalNs()), nowNs);
+        } else if (nowNs - lateNs > scale.queueNs() / 2 && isInUse(flight)) {
+            raise(flight.weight(), Math.max(meanRttNs, (double) rttNs), durationNs, nowNs);
+        }
+    }
+
+    private double nextMean(final double meanNs, final double sampleNs, final int weight) {
+        return meanNs + (sampleNs - meanNs) * (sampleNs > meanNs ? RISE : Math.min(FASTEST_FALL, 2 * weight / limit));
+    }
+
+    private long usualNs() {
+        return Math.max(baseline.usualNs(), toleratedNs);
+    }
+
+    /** A long route has more jitter. Large values queue even on a link that is often idle, so they get what their timeout can spare. */
+    private long allowedQueueNs() {
+        final long spareNs = (long) (scale.horizonNs() / 2.0 / meanRoundTrips) - usualNs();
+        final long ofLargeNs = size == SizeClass.LARGE ? Math.min(2 * scale.queueNs(), spareNs) : 0;
+        return Math.max(Math.max(scale.queueNs(), ofLargeNs), baseline.lowestNs() / 2);
+    }
+
+    /** A little jitter does not count. It differs among clients, and the one with the highest goal would starve the others. */
+    private long goalNs() {
+        final long ownNs = Math.max(baseline.lowestNs(), baseline.usualNs() - scale.promptNs() / 2);
+        return Math.max(ownNs, toleratedNs) + allowedQueueNs();
+    }
+
+    private boolean isIdle(final double rttNs) {
+        return rttNs < usualNs() + allowedQueueNs() / 4.0;
+    }
+
     /** A limit far above the load is untested. At a small one, each further operation adds much delay. */
     private boolean isInUse(final Flight flight) {
         return limit < Math.max(2, 2 * flight.inFlight() - 1);
     }
 
-    private boolean isIdle(final double delayNs) {
-        return (delayNs - baseline.ns()) * IDLE_SHARE < (double) queueNs;
+    private boolean undoesCuts(final boolean isAnswered, final boolean isLate, final Flight flight, final long nowNs) {
+        final long rttNs = flight.rttNs(nowNs);
+        if (undo != null && isAnswered && rttNs < undo.raisedNs() && !scale.areAlike(rttNs, undo.raisedNs())) {
+            // The delay was a queue after all. With a higher baseline RTT than theirs, this client would starve the
+            // others.
+            baseline.lowerTo(undo.baselineNs());
+            limit = Math.min(limit, undo.limit());
+            toleratedNs = 0;
+            undo = null;
+        }
+        if (!isLate) {
+            futileCuts.onTimelyEnd(rttNs, isIdle((double) rttNs));
+            return false;
+        }
+        if (!futileCuts.onLateEnd(isAnswered, flight, limit, nowNs)) {
+            return false;
+        }
+        final Undo first = undo != null ? undo : new Undo(limit, baseline.lowestNs(), 0);
+        baseline.raiseTo(futileCuts.lowestRttNs());
+        undo = new Undo(first.limit(), first.baselineNs(), baseline.lowestNs());
+        toleratedNs = rttNs > goalNs() ? rttNs : toleratedNs;
+        limit = Math.max(limit, futileCuts.uncutLimit());
+        lateNs = nowNs - scale.timeoutNs();
+        formerRate = 0;
+        return true;
     }
 
-    private void cut(final double delayNs, final long nowNs) {
+    private void cut(final long rttNs, final long nowNs) {
         limit = Math.max(1, limit / 2);
+        toleratedNs /= 2;
         cutNs = nowNs;
-        drainedNs = nowNs + (long) delayNs;
+        drainedNs = nowNs + rttNs;
     }
 
     /** The baseline RTT may be a queue too, so fast growth stops short of the goal. */
-    private void raise(final int weight, final double delayNs, final long nowNs) {
-        forgetAlone();
-        final double headroom = Math.max(0, goalNs() / Math.max(1, delayNs) - 1);
+    private void raise(final int weight, final double rttNs, final long durationNs, final long nowNs) {
+        final double headroom = Math.min(1, Math.max(0, goalNs() / Math.max(1, rttNs) - 1));
         // After a whole timeout without a late answer, the capacity has probably grown.
-        final double boldness = isIdle(delayNs) ? 1 : nowNs - lateNs > QUEUE_SHARE * queueNs ? 0.25 : 0;
+        final boolean isCalm = nowNs - lateNs > scale.timeoutNs();
+        final double whileIdle = isCalm ? 1 : headroom;
+        final double whileBusy = isCalm ? headroom / 4 : 0;
         final double step = Math.max(STEP / Math.sqrt(limit), Math.min(STEP, 1.0 / limit()));
-        limit += weight * Math.max(step, boldness * Math.min(1, headroom));
-    }
-
-    private void noteAlone(final boolean isAnswered, final long delayNs) {
-        if (delayNs <= goalNs()) {
-            idleAloneCount += isIdle((double) delayNs) ? 1 : 0;
-            return;
+        limit += weight * Math.max(step, isIdle(rttNs) ? whileIdle : whileBusy);
+        // A distant client has few rounds in a timeout, too few to double its way back. If the former rate is too high,
+        // the next try takes half of it.
+        if (isIdle(rttNs) && limit < formerRate * durationNs) {
+            limit = formerRate * durationNs;
+            formerRate /= 2;
         }
-        lowestAloneNs = isAnswered ? Math.min(lowestAloneNs, delayNs) : lowestAloneNs;
-        if (++lateAloneCount == LATE_ALONE) {
-            if (idleAloneCount >= LATE_ALONE) {
-                hasSlowKeys = true;
-            } else if (isAnswered) {
-                baseline.set(lowestAloneNs);
-            }
-            forgetAlone();
-        }
-    }
-
-    private void forgetAlone() {
-        lateAloneCount = 0;
-        idleAloneCount = 0;
-        lowestAloneNs = Long.MAX_VALUE;
     }
 }

@@ -1,54 +1,72 @@
 package io.quorate.engine.internal.window;
 
-/** How long an answer takes without a queue. It falls at once, and rises only to a delay that stays level. One thread at a time changes it. */
+/**
+ * How long a round trip takes without a queue. It falls at once, and rises only on evidence of distance.
+ *
+ * <p><b>Threads.</b> Changed under the lock of its {@link AdaptiveLimit}. Any thread reads it.
+ */
 final class BaselineRtt {
-    private final long toleranceNs;
-    private final long highestObservedNs;
-    private final long periodNs;
-    private volatile long rttNs;
+    private final Scale scale;
+    private volatile long lowestNs;
+    private volatile long usualNs;
 
-    private boolean hasPeriod;
     private long periodBeganNs;
-    private long lowestInPeriodNs;
-    private long highestInPeriodNs;
+    private long periodLowestNs;
+    private long periodSumNs;
+    private int periodCount;
+    private long lastPeriodMeanNs;
 
-    /** A queue that grows slowly looks level too, so {@link #observe} believes no more than {@code highestObservedNs}. */
-    BaselineRtt(final long toleranceNs, final long highestObservedNs, final long periodNs) {
-        this.toleranceNs = toleranceNs;
-        this.highestObservedNs = highestObservedNs;
-        this.periodNs = periodNs;
+    BaselineRtt(final Scale scale) {
+        this.scale = scale;
     }
 
-    long ns() {
-        return rttNs;
+    /** The distance alone. */
+    long lowestNs() {
+        return lowestNs;
     }
 
-    boolean isPrompt(final long delayNs) {
-        return delayNs <= rttNs + toleranceNs;
+    /** The distance with its usual jitter. */
+    long usualNs() {
+        return usualNs;
     }
 
-    void lowerTo(final long delayNs) {
-        if (delayNs < rttNs) {
-            set(delayNs);
+    boolean isPrompt(final long rttNs) {
+        return rttNs <= usualNs + scale.promptNs();
+    }
+
+    void lowerTo(final long rttNs) {
+        if (rttNs < lowestNs) {
+            usualNs = scale.areAlike(rttNs, lowestNs) ? usualNs : rttNs;
+            lowestNs = rttNs;
         }
     }
 
-    void set(final long delayNs) {
-        rttNs = delayNs;
+    /** Takes a round trip that is known to contain no queue of this client. */
+    void raiseTo(final long rttNs) {
+        lowestNs = Math.max(lowestNs, Math.min(rttNs, scale.horizonNs()));
+        usualNs = Math.max(usualNs, lowestNs);
     }
 
-    void observe(final long delayNs, final long nowNs) {
-        lowestInPeriodNs = Math.min(lowestInPeriodNs, delayNs);
-        highestInPeriodNs = Math.max(highestInPeriodNs, delayNs);
-        if (hasPeriod && nowNs - periodBeganNs < periodNs) {
-            return;
+    /** Takes a round trip while no limit holds calls back. A queue would then grow or drain, so two level periods show distance. */
+    void observe(final long rttNs, final long nowNs) {
+        if (periodCount > 0 && nowNs - periodBeganNs >= scale.horizonNs()) {
+            endPeriod(periodSumNs / periodCount);
         }
-        if (hasPeriod && highestInPeriodNs <= lowestInPeriodNs + toleranceNs) {
-            set(Math.max(rttNs, Math.min(lowestInPeriodNs, highestObservedNs)));
+        if (periodCount++ == 0) {
+            periodBeganNs = nowNs;
+            periodLowestNs = rttNs;
+            periodSumNs = 0;
         }
-        hasPeriod = true;
-        periodBeganNs = nowNs;
-        lowestInPeriodNs = delayNs;
-        highestInPeriodNs = delayNs;
+        periodLowestNs = Math.min(periodLowestNs, rttNs);
+        periodSumNs += rttNs;
+    }
+
+    private void endPeriod(final long meanNs) {
+        if (meanNs <= lastPeriodMeanNs + scale.promptNs() / 2 && scale.areAlike(meanNs, lastPeriodMeanNs)) {
+            usualNs = meanNs;
+            raiseTo(periodLowestNs);
+        }
+        lastPeriodMeanNs = meanNs;
+        periodCount = 0;
     }
 }

@@ -13,36 +13,61 @@ final class Bound {
 
     private static final int BURST_FACTOR = 2;
 
-    private final long longestBurstNs;
+    private final Scale scale;
 
+    private double formerRate;
     private int first;
     private int limit;
     private long beganNs;
     private long burstNs;
     private long burstCount;
 
-    Bound(final long longestBurstNs, final long nowNs) {
-        this.longestBurstNs = longestBurstNs;
+    // The first of the answers that have all had about the same round trip.
+    private long levelRttNs;
+    private long levelSentNs;
+    private int levelInFlight;
+
+    Bound(final Scale scale, final long nowNs) {
+        this.scale = scale;
         this.burstNs = nowNs;
     }
 
-    /** Returns the limit, which never falls below {@code load}. */
-    int begin(final int load, final long nowNs) {
-        first = Math.max(LOWEST, load);
+    /** Returns the limit. It never falls below {@code load}, nor below what the client has sent in the last timeout. */
+    int begin(final int load, final int recentCount, final long nowNs) {
+        formerRate = (double) recentCount / scale.timeoutNs();
+        first = Math.max(load, recentCount + LOWEST);
         limit = first;
         beganNs = nowNs;
+        levelInFlight = Integer.MAX_VALUE;
         return limit;
-    }
-
-    /** How long after the start of this bound the operation was sent. */
-    long ageNs(final Flight flight) {
-        return flight.sentNs() - beganNs;
     }
 
     /** Returns the limit after an answer to {@code weight} keys. */
     int approach(final double proven, final int weight) {
         limit = (int) Math.max(first, Math.min(proven, (double) limit + STEP * weight));
         return limit;
+    }
+
+    /** Whether the first round of this bound has kept its round trip although its load has tripled. A queue would have grown. */
+    boolean showsDistance(final Flight flight, final long rttNs) {
+        if (Math.abs(rttNs - levelRttNs) > scale.promptNs() / 2 || flight.inFlight() <= levelInFlight) {
+            levelRttNs = rttNs;
+            levelSentNs = flight.sentNs();
+            levelInFlight = flight.inFlight();
+        }
+        final long apartNs = flight.sentNs() - levelSentNs;
+        if (apartNs < scale.promptNs() / 64) {
+            // The keys of one batch are one load, not a rising one.
+            levelInFlight = flight.inFlight();
+        }
+        return flight.inFlight() > 3 * levelInFlight
+                && apartNs >= scale.promptNs() / 2
+                && flight.sentNs() - beganNs < rttNs;
+    }
+
+    /** The rate of operations per nanosecond that the client had when this bound began. */
+    double formerRate() {
+        return formerRate;
     }
 
     /** Counts a new operation, and returns whether a load has begun that is far above the bounded one. */
@@ -52,6 +77,6 @@ final class Bound {
             burstCount = 0;
         }
         burstCount += weight;
-        return nowNs - burstNs <= longestBurstNs && burstCount > BURST_FACTOR * (long) limit;
+        return nowNs - burstNs <= scale.promptNs() && burstCount > BURST_FACTOR * (long) limit;
     }
 }

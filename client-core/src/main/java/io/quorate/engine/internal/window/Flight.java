@@ -1,53 +1,60 @@
 package io.quorate.engine.internal.window;
 
-/** What an {@link AdaptiveLimit} needs to know of an operation that was sent. Its sender reuses it. */
+/** What an {@link AdaptiveLimit} needs to know of an operation in flight. Its sender reuses it. */
 public final class Flight {
-    /** Above this size, a value costs the nodes far more than the request that carries it. */
-    public static final int LARGE_BYTES = 16_000;
-
-    private static final long SLOW_LINK_NS_PER_BYTE = 1_000;
-
     private long sentNs;
+    private long phaseSentNs;
+    private long earlierPhasesNs;
+    private long slowestPhaseNs;
     private long timeoutNs;
     private int weight;
     private int inFlight;
-    private long bytes;
-    private long earlierPhaseNs;
 
     /** The weight is the number of its keys. {@code newInFlight} includes them. */
     public void begin(final long nowNs, final long newTimeoutNs, final int newWeight, final int newInFlight) {
         sentNs = nowNs;
+        phaseSentNs = nowNs;
+        earlierPhasesNs = 0;
+        slowestPhaseNs = 0;
         timeoutNs = newTimeoutNs;
         weight = newWeight;
         inFlight = newInFlight;
-        bytes = 0;
     }
 
-    /** Counts a value that it has sent or received. */
-    public void addBytes(final long count) {
-        bytes += count;
+    /** Ends a phase that may not be the last. */
+    public void endPhase(final long nowNs) {
+        slowestPhaseNs = rttNs(nowNs);
+        earlierPhasesNs = durationNs(nowNs);
+        phaseSentNs = nowNs;
     }
 
-    /** Makes its delay at least that of an earlier phase, which was not reported. */
-    public void earlierPhaseNs(final long delayNs) {
-        earlierPhaseNs = delayNs;
+    /** The time since the end of its last phase was no wait for the nodes. */
+    public void beginPhase(final long nowNs) {
+        phaseSentNs = nowNs;
     }
 
-    public boolean hasEarlierPhase() {
-        return earlierPhaseNs != 0;
+    /** How long its present phase took. */
+    long phaseNs(final long nowNs) {
+        return nowNs - phaseSentNs;
     }
 
-    public long delayNs(final long nowNs) {
-        return Math.max(1, Math.max(earlierPhaseNs, nowNs - sentNs));
+    /** How long its slowest phase took. */
+    long rttNs(final long nowNs) {
+        return Math.max(1, Math.max(slowestPhaseNs, nowNs - phaseSentNs));
     }
 
-    /** Its delay without what the transfer of its values may have taken. */
-    long distanceNs(final long nowNs) {
-        return Math.max(0, delayNs(nowNs) - bytes * SLOW_LINK_NS_PER_BYTE);
+    /** How long all its phases took. */
+    long durationNs(final long nowNs) {
+        return Math.max(1, earlierPhasesNs + nowNs - phaseSentNs);
     }
 
-    boolean isLarge() {
-        return bytes > LARGE_BYTES;
+    /** How many round trips it took, if each counts as long as the slowest. */
+    double roundTrips(final long nowNs) {
+        return (double) durationNs(nowNs) / rttNs(nowNs);
+    }
+
+    boolean isInFirstPhase() {
+        return earlierPhasesNs == 0;
     }
 
     /** Some keys of a chunk report their own ends. */
@@ -67,6 +74,7 @@ public final class Flight {
         return weight;
     }
 
+    /** How many operations were in flight when this one was sent. */
     public int inFlight() {
         return inFlight;
     }

@@ -39,6 +39,12 @@ public final class Overload {
     /** Before the client is shared. */
     public void watch(final List<AdaptiveLimit> all) {
         limits = all;
+        all.forEach(limit -> limit.shareLinksWith(all));
+    }
+
+    /** Takes the round trip of a request for the ring. So a distant client knows its baseline RTT before its first call. */
+    public void onRingAnswer(final long rttNs) {
+        limits.forEach(limit -> limit.onFirstRoundTrip(rttNs));
     }
 
     /** Takes a call that a full client refuses. Returns whether the cluster is the cause, and counts it if so. */

@@ -13,7 +13,8 @@ public final class Shedding {
     private static final int STRICT_TIMEOUTS = 2;
 
     private final AdaptiveLimit limit;
-    private final AdaptiveLimit.Settings settings;
+    private final Scale scale;
+    private final boolean isAdaptive;
 
     private volatile long controlNs;
     private volatile long overflowNs;
@@ -24,10 +25,11 @@ public final class Shedding {
     /** Until then, waiters need ample time. Otherwise they take their chance, since the peak may be short, or over. */
     private volatile long strictUntilNs;
 
-    Shedding(final AdaptiveLimit limit, final AdaptiveLimit.Settings settings, final long nowNs) {
+    Shedding(final AdaptiveLimit limit, final Scale scale, final boolean isAdaptive, final long nowNs) {
         this.limit = limit;
-        this.settings = settings;
-        this.progressNs = nowNs - settings.timeoutNs();
+        this.scale = scale;
+        this.isAdaptive = isAdaptive;
+        this.progressNs = nowNs - scale.timeoutNs();
         this.overflowNs = progressNs;
         this.firstShedNs = progressNs;
         this.lastShedNs = progressNs;
@@ -44,16 +46,25 @@ public final class Shedding {
         if (overflows) {
             overflowNs = nowNs;
         }
-        if (progress != null && settings.isAdaptive()) {
+        if (progress != null && isAdaptive) {
             progressNs = nowNs;
         }
     }
 
     /** An operation has timed out. */
     public void onFailure(final long timeoutNs, final long nowNs) {
-        if (!settings.isHurried(timeoutNs)) {
-            strictUntilNs = nowNs + STRICT_TIMEOUTS * settings.timeoutNs();
+        if (!scale.isHurried(timeoutNs)) {
+            strictUntilNs = nowNs + STRICT_TIMEOUTS * scale.timeoutNs();
         }
+    }
+
+    long controlledNs(final long nowNs) {
+        return nowNs - controlNs;
+    }
+
+    /** For how long a controlled limit has seen no call run out of time. */
+    long calmNs(final long nowNs) {
+        return Math.min(nowNs - controlNs, nowNs - strictUntilNs + STRICT_TIMEOUTS * scale.timeoutNs());
     }
 
     private boolean isStrict(final long nowNs) {
@@ -76,7 +87,7 @@ public final class Shedding {
             return false;
         }
         onFailure(timeoutNs, nowNs);
-        if (settings.isAdaptive() && !settings.isHurried(timeoutNs)) {
+        if (isAdaptive && !scale.isHurried(timeoutNs)) {
             if (!hasShedLately(nowNs)) {
                 firstShedNs = nowNs;
             }
@@ -86,21 +97,21 @@ public final class Shedding {
     }
 
     boolean hasShedLately(final long nowNs) {
-        return nowNs - lastShedNs < settings.timeoutNs() / 2;
+        return nowNs - lastShedNs < scale.timeoutNs() / 2;
     }
 
     private long reserveNs(final long nowNs, final long timeoutNs, final boolean hasBegun) {
         final long quarterNs = timeoutNs / 4;
-        final long leadNs = nowNs - progressNs < settings.timeoutNs() ? quarterNs : 0;
+        final long leadNs = nowNs - progressNs < scale.timeoutNs() ? quarterNs : 0;
         final long neededNs = limit.neededNs();
         if (neededNs == 0) {
             // Fast nodes answer a full window in time, so only the client's queue overflows.
-            final boolean keepsShedding = hasShedLately(nowNs) && lastShedNs - firstShedNs > settings.timeoutNs();
+            final boolean keepsShedding = hasShedLately(nowNs) && lastShedNs - firstShedNs > scale.timeoutNs();
             return keepsShedding && !hasBegun && leadNs > 0 ? quarterNs + leadNs / 4 : 0;
         }
         if (!isStrict(nowNs)) {
             // At first, the mean delay is still that of the queue which is draining.
-            final long expectedNs = nowNs - controlNs > settings.timeoutNs() ? Math.min(timeoutNs, neededNs) / 2 : 0;
+            final long expectedNs = nowNs - controlNs > scale.timeoutNs() ? Math.min(timeoutNs, neededNs) / 2 : 0;
             return Math.max(expectedNs, Math.min(quarterNs, limit.lastOperationNs()));
         }
         // Some wait is always allowed, so that a permit finds a waiter.

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class HedgeBudgetTest {
 
-    private final HedgeBudget budget = new HedgeBudget();
+    private final HedgeBudget budget = new HedgeBudget(HedgeBudget.MAX_SAVED_HEDGES);
 
     @Test
     void shouldAllowAShareOfGetsWhenTheSavingsAreSpent() {

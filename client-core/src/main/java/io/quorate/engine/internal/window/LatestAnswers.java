@@ -1,0 +1,104 @@
+package io.quorate.engine.internal.window;
+
+/**
+ * What the latest answers tell of the nodes. An answer is <i>slow</i> if its round trips have waited in queues for over a quarter of the
+ * timeout, and otherwise <i>timely</i>.
+ *
+ * <p><b>Threads.</b> Under the lock of its {@link AdaptiveLimit}. Any thread reads the volatile fields.
+ */
+final class LatestAnswers {
+    /** The queues at the start of an overload take so many timeouts to drain. */
+    static final int DRAINING_TIMEOUTS = 3;
+
+    private final Scale scale;
+
+    /** 0 before the first answer. */
+    private volatile long rttNs;
+
+    private volatile long durationNs;
+    private volatile long lateNs;
+    private double servedRate;
+    private long answeredNs;
+    private long timelyNs;
+    private long promptSentNs;
+    /** The first of the slow answers since the last timely one; 0 if there is none. */
+    private long firstSlowRttNs;
+
+    private long firstSlowNs;
+
+    LatestAnswers(final Scale scale, final long nowNs) {
+        this.scale = scale;
+        this.lateNs = nowNs - DRAINING_TIMEOUTS * scale.timeoutNs();
+        this.answeredNs = nowNs;
+        this.timelyNs = nowNs;
+        this.promptSentNs = nowNs;
+    }
+
+    void add(final Flight flight, final long distanceNs, final long nowNs) {
+        answeredNs = nowNs;
+        rttNs = flight.rttNs(nowNs);
+        durationNs = flight.durationNs(nowNs);
+        servedRate = (double) flight.inFlight() / durationNs;
+        if (rttNs > scale.promptNs()) {
+            lateNs = nowNs;
+        }
+        if (rttNs - distanceNs <= scale.promptNs()) {
+            promptSentNs = flight.sentNs();
+        }
+        if ((rttNs - distanceNs) * flight.roundTrips(nowNs) <= scale.timeoutNs() / 4.0) {
+            timelyNs = nowNs;
+            firstSlowRttNs = 0;
+        } else if (firstSlowRttNs == 0) {
+            firstSlowRttNs = rttNs;
+            firstSlowNs = nowNs;
+        }
+    }
+
+    long rttNs() {
+        return rttNs;
+    }
+
+    long durationNs() {
+        return durationNs;
+    }
+
+    /** In operations per nanosecond, by Little's law. */
+    double servedRate() {
+        return servedRate;
+    }
+
+    long silenceNs(final long nowNs) {
+        return nowNs - answeredNs;
+    }
+
+    boolean wasOneLateWithin(final int timeouts, final long nowNs) {
+        return nowNs - lateNs < timeouts * scale.timeoutNs();
+    }
+
+    /** If so, only some of the nodes are slow. */
+    boolean areSomeTimely(final long nowNs) {
+        return nowNs - timelyNs < scale.timeoutNs() / 2;
+    }
+
+    /** Whether a later operation was answered promptly. So the two have not waited in the same queues. */
+    boolean haveOvertaken(final Flight flight) {
+        return promptSentNs - flight.sentNs() > 0;
+    }
+
+    /** Whether the answers have stopped without becoming slow first, as in an outage. */
+    boolean haveStopped(final long nowNs) {
+        return silenceNs(nowNs) > scale.timeoutNs() / 2 && firstSlowRttNs == 0;
+    }
+
+    /** A growing queue makes slow answers slower. After a pause they get quicker, and distance keeps them level. */
+    boolean keepSlowing() {
+        return firstSlowRttNs != 0 && rttNs > firstSlowRttNs + firstSlowRttNs / 2;
+    }
+
+    /** Whether they have been slow for half a timeout, and are now somewhat slower than at first. */
+    boolean staySlow(final long nowNs) {
+        return firstSlowRttNs != 0
+                && rttNs > firstSlowRttNs + firstSlowRttNs / 5
+                && nowNs - firstSlowNs > scale.timeoutNs() / 2;
+    }
+}

@@ -1,0 +1,168 @@
+package io.quorate.engine.internal.window;
+
+import static io.quorate.engine.internal.window.AdaptiveLimit.NONE;
+import static io.quorate.engine.internal.window.LimitRig.MS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.engine.internal.window.AdaptiveLimit.End;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class AdaptiveLimitTest {
+    private final LimitRig rig = new LimitRig();
+    private final AdaptiveLimit limit = rig.limit;
+
+    @Test
+    void shouldStayOpenWhenAnswersArePrompt() {
+        rig.end(End.ANSWERED, 1);
+        rig.startAfter(100, 900);
+
+        assertEquals(NONE, limit.get());
+    }
+
+    @Test
+    void shouldStayOpenWhenAQuietClientGetsNoAnswer() {
+        rig.startAfter(1_000, 2);
+
+        assertEquals(NONE, limit.get());
+    }
+
+    @Test
+    void shouldStayOpenWhenTheWindowIsFixed() {
+        final LimitRig fixed = new LimitRig(SizeClass.SMALL, false);
+        fixed.startAfter(1_000, 900);
+
+        assertEquals(NONE, fixed.limit.get());
+        assertFalse(fixed.limit.wantsEnd(fixed.nowNs));
+    }
+
+    @Test
+    void shouldKeepItsLoadAsTheBoundWhenNoAnswerIsPrompt() {
+        rig.startAfter(200, 100);
+
+        assertEquals(101, limit.get());
+        assertFalse(limit.isControlled());
+    }
+
+    @Test
+    void shouldOpenItsBoundWhenAnAnswerIsPrompt() {
+        rig.startAfter(200, 100);
+        rig.end(End.ANSWERED, 10);
+
+        assertEquals(NONE, limit.get());
+    }
+
+    @Test
+    void shouldRaiseItsBoundWhenLateAnswersShowCapacity() {
+        rig.startAfter(200, 100);
+        rig.end(End.ANSWERED, 200);
+
+        assertEquals(104, limit.get());
+    }
+
+    @Test
+    void shouldStayOpenWhenTheRingRequestHasShownTheDistance() {
+        limit.onFirstRoundTrip(600 * MS);
+        rig.startAfter(1_000, 1);
+        rig.startAfter(700, 500);
+
+        assertEquals(NONE, limit.get());
+    }
+
+    @Test
+    void shouldDoubleTheBoundOfSmallValuesWhenLargeOnesAreInFlight() {
+        final LimitRig large = new LimitRig(SizeClass.LARGE, true);
+        limit.shareLinksWith(List.of(limit, large.limit));
+        rig.startAfter(200, 100);
+        large.inFlight = 1;
+
+        assertEquals(202, limit.get());
+    }
+
+    @Test
+    void shouldShrinkWhenAnOperationTimesOutUnderLoad() {
+        rig.overloaded();
+
+        assertTrue(limit.isControlled());
+        assertEquals(6, limit.get());
+    }
+
+    @Test
+    void shouldShrinkWhenSlowAnswersKeepSlowing() {
+        rig.startAfter(200, 100);
+        for (final long rttMs : new long[] {600, 900, 1_200}) {
+            assertFalse(limit.isControlled());
+            rig.pass(300);
+            rig.end(End.ANSWERED, rttMs);
+        }
+
+        assertTrue(limit.isControlled());
+    }
+
+    @Test
+    void shouldNotShrinkWhenAnswersQuickenAfterAPause() {
+        rig.startAfter(200, 100);
+        rig.pass(1_200);
+        for (final long rttMs : new long[] {1_400, 1_200, 900, 600}) {
+            rig.end(End.ANSWERED, rttMs);
+            assertFalse(limit.isControlled());
+        }
+    }
+
+    @Test
+    void shouldNotShrinkWhenOtherOperationsAreAnsweredInTime() {
+        rig.startAfter(200, 100);
+        rig.pass(1_800);
+        rig.end(End.ANSWERED, 300);
+        rig.end(End.TIMED_OUT, 2_000);
+
+        assertFalse(limit.isControlled());
+    }
+
+    @Test
+    void shouldNotShrinkWhenTheNodesAreDown() {
+        rig.startAfter(200, 100);
+        rig.pass(1_800);
+        rig.end(End.NO_QUORUM, 2_000);
+
+        assertFalse(limit.isControlled());
+    }
+
+    @Test
+    void shouldNotCutWhenALaterOperationHasOvertakenATimeout() {
+        rig.overloaded().hasWaiters = true;
+        rig.pass(4_000);
+        rig.end(End.ANSWERED, 1);
+        final int before = limit.get();
+        rig.end(End.TIMED_OUT, 2_000);
+
+        assertEquals(before, limit.get());
+    }
+
+    @Test
+    void shouldOpenOnlyWhenNoCallWaitsAndNoneHasRunOutOfTimeLately() {
+        rig.overloaded().pass(1_900);
+        limit.tick(rig.nowNs);
+        assertTrue(limit.isControlled());
+
+        rig.hasWaiters = true;
+        rig.pass(2_200);
+        limit.tick(rig.nowNs);
+        assertTrue(limit.isControlled());
+
+        rig.hasWaiters = false;
+        limit.tick(rig.nowNs);
+        assertEquals(NONE, limit.get());
+    }
+
+    @Test
+    void shouldMakeSpaceWhenCallsWithALongTimeoutHoldAllPermits() {
+        rig.overloaded().hasWaiters = true;
+        rig.pass(2_100);
+        limit.tick(rig.nowNs);
+
+        assertEquals(101, limit.get());
+    }
+}
