@@ -52,7 +52,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [seeds, atomic-seeds, purge-seeds, lent-seeds, batch-seeds, near-seeds, set-seeds, orders, consistency, atomic, atomic-redis, redis, crashes, operator, redis-operator,
+        suite: [seeds, atomic-seeds, purge-seeds, lent-seeds, batch-seeds, near-seeds, set-seeds, window-seeds, orders, consistency, atomic, atomic-redis, redis, crashes, operator, redis-operator,
                 soak, scale, growth, export, turnover, fuzzing, races, callers, cassandra, mutation]
     uses: ./.github/workflows/script.yml
     with:

@@ -84,13 +84,17 @@ final class Crowd {
     }
 
     CompletableFuture<Verdict> call(final int client, final Change change, final long timeoutNs) {
-        return call(engine(client), KEY, change, timeoutNs);
+        return call(engine(client), KEY, null, change, timeoutNs);
     }
 
     static CompletableFuture<Verdict> call(
-            final AtomicEngine engine, final byte[] key, final Change change, final long timeoutNs) {
+            final AtomicEngine engine,
+            final byte[] key,
+            final byte[] value,
+            final Change change,
+            final long timeoutNs) {
         final CompletableFuture<Verdict> future = new CompletableFuture<>();
-        engine.change(key, null, change, timeoutNs, new AtomicCall.Handler() {
+        engine.change(key, value, change, timeoutNs, new AtomicCall.Handler() {
             @Override
             public void onVerdict(final Verdict verdict) {
                 future.complete(verdict);

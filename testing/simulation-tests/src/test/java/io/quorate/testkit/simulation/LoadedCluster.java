@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Simulated nodes of limited capacity, and clients with default options whose calls do not wait for each other. */
 final class LoadedCluster {
@@ -36,7 +37,8 @@ final class LoadedCluster {
         PUT,
         SET,
         UPDATE,
-        BATCH
+        BATCH,
+        ATOMIC_GET
     }
 
     /** In rising order: a batch has the worst result of its keys. */
@@ -46,14 +48,14 @@ final class LoadedCluster {
         IN_DOUBT
     }
 
-    record Call(int client, Job job, long beganNs, long endedNs, Result result) {}
+    record Call(int client, Job job, int valueBytes, long beganNs, long endedNs, Result result) {}
 
     final SimulatedWorld world;
     final SimulatedCluster cluster;
     final List<ClientProcess> clients = new ArrayList<>();
     final List<Call> ended = new ArrayList<>();
     byte[] value = new byte[16];
-    long timeoutNs = Crowd.TIMEOUT_NS;
+    long timeoutNs;
     int tries = 1;
     boolean hasRareLargeValues;
 
@@ -68,6 +70,19 @@ final class LoadedCluster {
     }
 
     LoadedCluster(final long seed, final int nodeCount, final int clientCount, final IntPredicate isAdaptive) {
+        this(seed, nodeCount, clientCount, isAdaptive, Crowd.TIMEOUT_NS, 0, MS / 2);
+    }
+
+    /** The timeout is that of the clients, and the jitter that of each direction. */
+    LoadedCluster(
+            final long seed,
+            final int nodeCount,
+            final int clientCount,
+            final IntPredicate isAdaptive,
+            final long timeoutNs,
+            final long roundTripNs,
+            final long jitterNs) {
+        this.timeoutNs = timeoutNs;
         world = new SimulatedWorld(seed, null);
         random = world.random("load");
         final SimulationOptions options = SimulationOptions.builder(seed)
@@ -81,15 +96,35 @@ final class LoadedCluster {
                 .withEventLoops(2);
         final KeyValuePolicy policy = KeyValuePolicy.binary(256, 1 << 20);
         cluster = new SimulatedCluster(world, options, List.of(), policy, EngineConfig.Reads.DEFAULT, Protocol.QUORATE);
-        for (final ClientProcess client : cluster.newCrowd(MS / 2)) {
-            clients.add(client.with(policy, limits(isAdaptive.test(clients.size()))));
+        for (final ClientProcess client : cluster.newCrowd(jitterNs)) {
+            clients.add(client.with(
+                    policy, timing(timeoutNs, roundTripNs + 2 * jitterNs), limits(isAdaptive.test(clients.size()))));
         }
+        setDistance(roundTripNs);
         run(2 * SECOND);
         clients.forEach(client -> client.start(() -> {}));
         run(SECOND);
+        cluster.runUntil(
+                "all clients have started", 60 * SECOND, () -> clients.stream().allMatch(ClientProcess::hasStarted));
         // Background repair would take most of the run time.
         cluster.peerNetwork().routes().forEach(route -> route.cut(true, true, 1));
         clients.forEach(client -> calls.add(client.calls(128)));
+    }
+
+    /** What a URL with this timeout gives. A very distant client also needs a longer dial timeout. */
+    private static EngineConfig.Timing timing(final long timeoutNs, final long roundTripNs) {
+        final EngineConfig.Timing usual = EngineConfig.Timing.DEFAULT;
+        return new EngineConfig.Timing(
+                Math.max(usual.dialTimeoutNs(), 2 * roundTripNs),
+                timeoutNs,
+                Math.min(usual.attemptTimeoutNs(), timeoutNs / 4),
+                usual.maxRetries(),
+                usual.backoffBaseNs(),
+                usual.backoffCapNs(),
+                usual.refreshIntervalNs(),
+                usual.refreshGapNs(),
+                usual.probeBaseNs(),
+                usual.probeCapNs());
     }
 
     private static EngineConfig.Limits limits(final boolean isAdaptive) {
@@ -106,6 +141,17 @@ final class LoadedCluster {
 
     void limitCapacity(final long requestNs, final long byteNs) {
         cluster.nodes().forEach(node -> node.limitCapacity(new Bottleneck.Costs(requestNs, byteNs)));
+    }
+
+    /** Gives each node a link of this rate in each direction, and returns them all. */
+    List<Bandwidth> limitBandwidth(final double bytesPerSecond) {
+        final List<Bandwidth> links = Stream.generate(() -> new Bandwidth(world, bytesPerSecond))
+                .limit(2L * cluster.nodes().size())
+                .toList();
+        cluster.network()
+                .routes()
+                .forEach(route -> route.limitBandwidth(links.get(2 * route.node()), links.get(2 * route.node() + 1)));
+        return links;
     }
 
     void setDistance(final long roundTripNs) {
@@ -172,17 +218,31 @@ final class LoadedCluster {
         });
     }
 
+    /** One call on a chosen key, or on several from it on. For a get, the value is what the key is expected to have. */
+    void call(final int client, final Job job, final int key, final byte[] ofKey) {
+        record(client, job, ofKey.length, begin(client, job, key, ofKey), result -> {});
+    }
+
     void putAll(final int client, final int size) {
-        record(client, Job.BATCH, batch(client, size), result -> {});
+        record(client, Job.BATCH, batch(client, newKeys(size), size, value), result -> {});
     }
 
     private void record(
             final int client, final Job job, final CompletableFuture<Result> future, final Consumer<Result> next) {
+        record(client, job, value.length, future, next);
+    }
+
+    private void record(
+            final int client,
+            final Job job,
+            final int valueBytes,
+            final CompletableFuture<Result> future,
+            final Consumer<Result> next) {
         final long beganNs = world.nowNs();
         openCount++;
         final var unused = future.thenAccept(result -> {
             openCount--;
-            ended.add(new Call(client, job, beganNs, world.nowNs(), result));
+            ended.add(new Call(client, job, valueBytes, beganNs, world.nowNs(), result));
             next.accept(result);
         });
     }
@@ -192,17 +252,28 @@ final class LoadedCluster {
     }
 
     private CompletableFuture<Result> begin(final int client, final Job job) {
+        final boolean reads = job == Job.GET || job == Job.ATOMIC_GET;
+        return begin(client, job, reads ? random.below(readKeys) : newKeys(job == Job.BATCH ? BATCH_KEYS : 1), value);
+    }
+
+    private int newKeys(final int count) {
+        keyCount += count;
+        return keyCount - count;
+    }
+
+    private CompletableFuture<Result> begin(final int client, final Job job, final int key, final byte[] written) {
         return switch (job) {
-            case GET -> plain(client, OperationKind.GET, key(random.below(readKeys)), new byte[0]);
-            case PUT -> plain(client, OperationKind.PUT, key(keyCount++), value);
-            case SET -> change(client, Changes.set(value, Ttl.of(300_000)));
-            case UPDATE -> change(client, Changes.update(old -> updatedValue(), Ttl.NONE, written -> null));
-            case BATCH -> batch(client, BATCH_KEYS);
+            case GET -> plain(client, OperationKind.GET, key(key), new byte[0]);
+            case PUT -> plain(client, OperationKind.PUT, key(key), written);
+            case SET -> change(client, key, written, Changes.set(written, Ttl.of(300_000)));
+            case UPDATE -> change(client, key, null, Changes.update(old -> updated(written), Ttl.NONE, any -> null));
+            case BATCH -> batch(client, key, BATCH_KEYS, written);
+            case ATOMIC_GET -> change(client, key, null, Changes.GET);
         };
     }
 
-    private byte[] updatedValue() {
-        return hasRareLargeValues && random.below(10) == 0 ? new byte[20_000] : value;
+    private byte[] updated(final byte[] usual) {
+        return hasRareLargeValues && random.below(10) == 0 ? new byte[20_000] : usual;
     }
 
     static byte[] key(final int number) {
@@ -216,8 +287,10 @@ final class LoadedCluster {
                 .handle((done, error) -> resultOf(error));
     }
 
-    private CompletableFuture<Result> change(final int client, final Change change) {
-        return Crowd.call(atomic(client), key(keyCount++), change, timeoutNs).handle((done, error) -> resultOf(error));
+    private CompletableFuture<Result> change(
+            final int client, final int key, final byte[] written, final Change change) {
+        return Crowd.call(atomic(client), key(key), written, change, timeoutNs)
+                .handle((done, error) -> resultOf(error));
     }
 
     private static Result resultOf(final Throwable error) {
@@ -227,19 +300,20 @@ final class LoadedCluster {
         return ((QuorateException) error).outcome() == Outcome.NOT_APPLIED ? Result.NOT_APPLIED : Result.IN_DOUBT;
     }
 
-    private CompletableFuture<Result> batch(final int client, final int size) {
-        final Entries entries = new Entries(keyCount, size);
-        keyCount += size;
+    private CompletableFuture<Result> batch(final int client, final int first, final int size, final byte[] written) {
+        final Entries entries = new Entries(first, size, written);
         final BatchTimeout timeout = new BatchTimeout(timeoutNs, BatchTimeout.Scope.EACH_KEY);
         return new PlainBatch<>(calls.get(client), OperationKind.PUT, entries, view -> true, timeout, null).start();
     }
 
-    private final class Entries implements BatchEntries<Boolean, Result> {
+    private static final class Entries implements BatchEntries<Boolean, Result> {
         private final int first;
         private final int size;
+        private final byte[] value;
         private Result worst = Result.SUCCEEDED;
 
-        Entries(final int first, final int size) {
+        Entries(final int first, final int size, final byte[] value) {
+            this.value = value;
             this.first = first;
             this.size = size;
         }

@@ -253,7 +253,7 @@ final class NearSimulation {
             write.mayEnd = deletes || ttl.ms() > 0;
             final Change change =
                     deletes ? Changes.DELETE : random.chance(0.5) ? Changes.put(key, ttl) : Changes.set(key, ttl);
-            floor = Crowd.call(writer.client.engine().part(AtomicEngine.class), key, change, Crowd.TIMEOUT_NS)
+            floor = Crowd.call(writer.client.engine().part(AtomicEngine.class), key, null, change, Crowd.TIMEOUT_NS)
                     .thenApply(NearSimulation::floorOf);
         } else {
             floor = NearReader.write(writer.client, deletes ? OperationKind.DELETE : OperationKind.PUT, key);

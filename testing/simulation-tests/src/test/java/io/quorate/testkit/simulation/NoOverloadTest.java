@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Slow answers that are no overload. No more calls may fail than with the fixed window, which is that of release 7. */
 @Tag("slow")
-@Tag("full")
 @ExtendWith(QuietLogs.class)
 final class NoOverloadTest {
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"PUT, 0", "PUT, 70", "PUT, 300", "SET, 0", "UPDATE, 0"})
     void shouldServeItWhenCallsComeInABurst(final Job job, final int distanceMs) {
@@ -35,6 +35,7 @@ final class NoOverloadTest {
         });
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"1000, 600", "1000, 1900", "8000, 600", "8000, 1900"})
     void shouldFinishALargeBatchWhenTheLinkIsSlow(final int valueBytes, final int msFor128Keys) {
@@ -45,6 +46,7 @@ final class NoOverloadTest {
         });
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "PUT, 2000, 300",
@@ -63,6 +65,7 @@ final class NoOverloadTest {
         });
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"GET, 0", "PUT, 0", "PUT, 300", "BATCH, 70", "SET, 70", "UPDATE, 0", "UPDATE, 70"})
     void shouldOutlastItWhenAProcessPauses(final Job job, final int distanceMs) {
@@ -114,6 +117,7 @@ final class NoOverloadTest {
         });
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"PUT, 2", "PUT, 60", "UPDATE, 2", "UPDATE, 60"})
     void shouldServeTheOtherKeysWhenTwoOfFiveNodesHangAmidAnOverload(final Job job, final int timeoutS) {
@@ -143,6 +147,7 @@ final class NoOverloadTest {
         });
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "PUT, 400",
@@ -166,6 +171,7 @@ final class NoOverloadTest {
         });
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"PUT, 20", "PUT, 200", "SET, 20", "UPDATE, 20"})
     void shouldServeTheOtherKeysWhenTwoOfFiveNodesLackCapacity(final Job job, final int costMs) {
@@ -180,6 +186,7 @@ final class NoOverloadTest {
         });
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"3, 3, 300", "3, 3, 700", "5, 2, 400", "5, 2, 3000", "7, 2, 300", "11, 2, 300"})
     void shouldRecoverWhenSomeNodesStaySlowAfterAnOverload(final int nodes, final int slowNodes, final int delayMs) {
@@ -196,6 +203,7 @@ final class NoOverloadTest {
         assertEquals(0, load.count(call -> call.result() == Result.NOT_APPLIED), "seed " + LoadedCluster.SEED);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void shouldServeAPeakWhenCallsMayTakeAMinute(final Job job) {
@@ -206,6 +214,7 @@ final class NoOverloadTest {
         });
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"PUT, 100", "PUT, 250", "PUT, 500", "UPDATE, 200"})
     void shouldGetItsShareWhenAnOlderClientKeepsTheQueuesLong(final Job job, final int callers) {

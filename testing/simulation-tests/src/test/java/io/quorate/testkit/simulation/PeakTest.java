@@ -28,9 +28,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @ExtendWith(QuietLogs.class)
 final class PeakTest {
+    private static final List<Job> JOBS = List.of(Job.GET, Job.PUT, Job.SET, Job.UPDATE, Job.BATCH);
+
     static List<Peak> peaks() {
         final List<Peak> all = new ArrayList<>();
-        for (final Job job : Job.values()) {
+        for (final Job job : JOBS) {
             for (final double factor : List.of(1.5, 3.0, 10.0)) {
                 for (final Twist twist : List.of(Twist.NONE, Twist.DEAD_REPLICA, Twist.RETRIES)) {
                     Stream.of(1, 8, 64).forEach(clients -> Stream.of(Values.values())
@@ -100,12 +102,12 @@ final class PeakTest {
         final LoadedCluster load = new LoadedCluster(3, 1, client -> true);
         load.limitCapacity(3 * MS, 0);
         final long untilNs = load.world.nowNs() + 14 * SECOND;
-        Stream.of(Job.values()).forEach(job -> load.offer(0, job, job == Job.BATCH ? 30 : 200, untilNs));
+        JOBS.forEach(job -> load.offer(0, job, job == Job.BATCH ? 30 : 200, untilNs));
         load.run(6 * SECOND);
         load.ended.clear();
         load.world.runUntil(untilNs);
 
-        for (final Job job : Job.values()) {
+        for (final Job job : JOBS) {
             final long served = load.count(call -> call.job() == job && call.result() == Result.SUCCEEDED);
             assertTrue(
                     20 * served > load.count(call -> call.job() == job),
@@ -145,6 +147,11 @@ final class PeakTest {
         load.run(6 * SECOND);
 
         final String seed = "seed " + LoadedCluster.SEED;
+        // While the first queue drains, nothing is sent for most of a timeout. So one read of the watch may be shed
+        // too.
+        final long shedReads =
+                engine.metrics().value(Counter.NOT_SENT) - load.count(call -> call.result() == Result.NOT_APPLIED);
+        assertTrue(shedReads == 0 || shedReads == 1, shedReads + " with " + seed);
         for (int i = 0; i < 4; i++) {
             notices.clear();
             final var unused = NearReader.write(load.clients.get(1), OperationKind.PUT, Crowd.KEY);
@@ -157,7 +164,7 @@ final class PeakTest {
         assertEquals(gaps, engine.metrics().value(Counter.FEED_GAPS), seed);
         assertEquals(1_024, engine.metrics().gauges().sendWindow(), seed);
         assertEquals(
-                load.count(call -> call.result() == Result.NOT_APPLIED),
+                shedReads + load.count(call -> call.result() == Result.NOT_APPLIED),
                 engine.metrics().value(Counter.NOT_SENT),
                 seed);
     }

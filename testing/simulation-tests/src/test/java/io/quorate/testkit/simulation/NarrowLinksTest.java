@@ -1,0 +1,126 @@
+package io.quorate.testkit.simulation;
+
+import static io.quorate.testkit.simulation.LoadedCluster.MS;
+import static io.quorate.testkit.simulation.LoadedCluster.SECOND;
+import static io.quorate.testkit.simulation.LoadedCluster.SEED;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.metrics.Counter;
+import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.Ttl;
+import io.quorate.testkit.simulation.LoadedCluster.Job;
+import io.quorate.testkit.simulation.LoadedCluster.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** One case for each way in which a send window can itself cause an outage. {@link WindowPropertyTest} draws their variants. */
+@Tag("slow")
+@ExtendWith(QuietLogs.class)
+final class NarrowLinksTest {
+    private static final Deployment NEAR = new Deployment(3, 1, Crowd.TIMEOUT_NS, 0, MS);
+    private static final int LARGE_BYTES = 100_000;
+    private static final double LINK_RATE = 2e6;
+
+    @Test
+    void shouldRecoverFromACongestionWhenTheRoundTripIsAThirdOfTheTimeout() {
+        final Deployment distant = new Deployment(3, 4, 500 * MS, 150 * MS, 50 * MS);
+        final List<CallStream> gets = List.of(new CallStream(0, Job.GET, 100, 800));
+
+        assertRecovers(new Disturbance(SEED, distant, gets, 0.1, 0.1, Disturbance.Kind.CONGESTION, 3, 2 * SECOND));
+    }
+
+    @Test
+    void shouldRecoverFromAStallWhenGetsTakeHalfOfTheLinks() {
+        final List<CallStream> gets = List.of(new CallStream(0, Job.GET, 10_000, 260));
+
+        assertRecovers(new Disturbance(SEED, NEAR, gets, 0.45, 0.05, Disturbance.Kind.STALL, 1, 1_500 * MS));
+    }
+
+    private static void assertRecovers(final Disturbance disturbance) {
+        assertEquals(0, disturbance.run(true).failed(), disturbance::toString);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"GET", "PUT", "SET"})
+    void shouldServeSmallGetsAndFillTheLinksWhenLargeValuesOverloadThem(final Job job) {
+        final CallStream small = new CallStream(1, Job.GET, 100, 50);
+        final CallStream large = new CallStream(0, job, LARGE_BYTES, job == Job.GET ? 60 : 20);
+        final LargeOverload overload = new LargeOverload(SEED, NEAR, small, large, 1.5);
+
+        final LargeOverload.Figures figures = overload.run(true);
+
+        assertTrue(figures.smallFailed() == 0 && figures.largeServed() > 0.8, overload + ": " + figures);
+    }
+
+    @Test
+    void shouldFillAllLinksWhenTheGetsOfLargeValuesMeetOnlyUnknownKeys() {
+        final LoadedCluster load = new LoadedCluster(3, 2, client -> true);
+        final byte[] value = new byte[LARGE_BYTES];
+        final int keys = 900;
+        for (int key = 0; key < keys; key++) {
+            load.call(0, Job.PUT, key, value);
+            load.awaitCalls();
+        }
+        load.limitBandwidth(LINK_RATE);
+        final long beginNs = load.world.nowNs();
+        IntStream.range(0, keys).forEach(key -> load.clients
+                .get(1)
+                .process()
+                .at(beginNs + key * SECOND / 60, () -> load.call(1, Job.GET, key, value)));
+        load.run(7 * SECOND);
+        load.ended.clear();
+        load.run(8 * SECOND);
+
+        // The get of an unknown key asks two or three replicas for the value.
+        final long served = load.count(call -> call.result() == Result.SUCCEEDED);
+        assertTrue(served > 0.8 * 8 * LINK_RATE / LARGE_BYTES, served + " gets, with seed " + SEED);
+    }
+
+    @Test
+    void shouldHedgeFewGetsOfLargeValuesWhenAllLinksAreFull() {
+        final CallStream gets = new CallStream(0, Job.GET, LARGE_BYTES, 90);
+        final LoadedCluster load = NEAR.start(SEED, true, List.of(gets));
+        load.limitBandwidth(LINK_RATE);
+        gets.offer(load, load.world.random("calls"), load.world.nowNs(), load.world.nowNs() + 10 * SECOND);
+        load.run(10 * SECOND);
+
+        final long hedges = load.clients.get(0).engine().metrics().value(Counter.HEDGES);
+        assertTrue(hedges <= load.ended.size() / 10, hedges + " of " + load.ended.size() + ", with seed " + SEED);
+    }
+
+    @Test
+    void shouldKeepTheOrderOfAKeyWhenItsLargeWriteWaitsAndASmallOneFollows() {
+        final LoadedCluster load = new LoadedCluster(3, 1, client -> true);
+        load.limitBandwidth(LINK_RATE);
+        load.value = new byte[LARGE_BYTES];
+        load.offer(0, Job.SET, 30, load.world.nowNs() + 30 * SECOND);
+        load.run(10 * SECOND);
+
+        int bothCount = 0;
+        for (int key = -1; key > -9; key--) {
+            final List<Integer> lengths = new ArrayList<>();
+            for (final byte[] value : List.of(load.value, new byte[1])) {
+                final var unused = Crowd.call(
+                                load.atomic(0),
+                                LoadedCluster.key(key),
+                                value,
+                                Changes.set(value, Ttl.NONE),
+                                10 * SECOND)
+                        .thenRun(() -> lengths.add(value.length));
+            }
+            load.run(2 * SECOND);
+            if (lengths.size() == 2) {
+                bothCount++;
+                assertEquals(List.of(LARGE_BYTES, 1), lengths, "seed " + SEED);
+            }
+        }
+        assertTrue(bothCount > 0, "no pair of writes has succeeded, with seed " + SEED);
+    }
+}
