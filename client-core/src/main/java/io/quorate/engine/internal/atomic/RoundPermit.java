@@ -25,6 +25,7 @@ final class RoundPermit {
 
     private @Nullable RoundWindow entered;
     private int unreportedPhases;
+    private boolean awaitsAnswer;
 
     RoundPermit(final RoundWindow window) {
         this.window = window;
@@ -43,6 +44,7 @@ final class RoundPermit {
                 flight.begin(nowNs, timeoutNs, 1, window.inFlight());
             }
             flight.beginPhase(nowNs);
+            awaitsAnswer = true;
         }
     }
 
@@ -55,6 +57,7 @@ final class RoundPermit {
 
     void onAnswer(final PhaseResult.Answered answer) {
         final long nowNs = answer.clocks().answeredNs();
+        awaitsAnswer = false;
         if (entered != null && answer.kind() != ReplicaRequest.ACCEPT && ++unreportedPhases < MOST_PHASES) {
             window.limit.onPhaseEnd(flight, nowNs);
             flight.endPhase(nowNs);
@@ -65,7 +68,10 @@ final class RoundPermit {
 
     /** The time that the accept after this answer needs; 0 without an overload, or if none follows. Comes before {@link #onAnswer}. */
     long acceptNsAfter(final PhaseResult.Answered answer) {
-        return entered != null && answer.kind() == ReplicaRequest.PREPARE && answer.isWon()
+        return entered != null
+                        && answer.kind() == ReplicaRequest.PREPARE
+                        && answer.isWon()
+                        && entered.hasCostlyAccepts()
                 ? entered.limit.nextPhaseNs(flight, answer.clocks().answeredNs())
                 : 0;
     }
@@ -83,9 +89,10 @@ final class RoundPermit {
 
     void onKeyIdle(final long nowNs) {
         if (unreportedPhases != 0) {
-            // Its call has ended without an accept.
+            // Its call has ended without an accept. If it has abandoned one, the quick prepare alone would hide the
+            // queue.
             flight.beginPhase(nowNs);
-            report(AdaptiveLimit.End.ANSWERED, nowNs);
+            report(awaitsAnswer ? null : AdaptiveLimit.End.ANSWERED, nowNs);
         }
         window.onKeyIdle();
     }

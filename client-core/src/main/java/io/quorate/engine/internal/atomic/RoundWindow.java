@@ -16,11 +16,17 @@ import java.util.function.Function;
  * <p><b>Threads.</b> Confined to the {@link Mailbox}. Others may read stale counts.
  */
 final class RoundWindow implements AdaptiveLimit.Load {
+    private static final int ACCEPTS_IN_MEAN = 16;
+    private static final int COSTLY_ACCEPT_BYTES = 16_000;
+
     final AdaptiveLimit limit;
     final Backlog backlog;
     private final PhaseStart phases;
     private int inFlight;
     private long endedCount;
+
+    /** A moving mean. The size of a call's own accept is unknown until its function has run. */
+    private long meanAcceptBytes;
 
     RoundWindow(
             final AdaptiveLimit.Settings settings,
@@ -29,6 +35,7 @@ final class RoundWindow implements AdaptiveLimit.Load {
             final Function<Shedding, Backlog> newBacklog,
             final long nowNs) {
         this.phases = phases;
+        this.meanAcceptBytes = size == SizeClass.LARGE ? 2 * COSTLY_ACCEPT_BYTES : 0;
         this.limit = new AdaptiveLimit(settings, size, this, nowNs);
         this.backlog = newBacklog.apply(limit.shedding());
     }
@@ -67,8 +74,16 @@ final class RoundWindow implements AdaptiveLimit.Load {
     boolean enter(final byte[] key, final Phase phase) {
         final boolean counts = !ReplicaRequest.mayBeHeld(phase.kind())
                 && !(limit.isControlled() && phases.outlookOf(key).givesUpPermit(limit));
+        if (phase.kind() == ReplicaRequest.ACCEPT && phase.state() != null) {
+            meanAcceptBytes += (phase.state().length - meanAcceptBytes) / ACCEPTS_IN_MEAN;
+        }
         inFlight += counts ? 1 : 0;
         return counts;
+    }
+
+    /** Otherwise the prepare is half of the cost, so giving up after it wastes too much capacity. */
+    boolean hasCostlyAccepts() {
+        return meanAcceptBytes > COSTLY_ACCEPT_BYTES;
     }
 
     void leave() {

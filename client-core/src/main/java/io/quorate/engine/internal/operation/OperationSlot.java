@@ -334,7 +334,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         if (state.isPlanned()) {
             state.postponeHedge(queuedNs);
-            for (int i = 0; permit.limit().isControlled() && i < replicas.count(); i++) {
+            for (int i = 0; permit.meetsFullLinks() && i < replicas.count(); i++) {
                 reads.rankUnderOverload(state, keyHash, i, node(i));
             }
         }
@@ -542,6 +542,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     @Override
     public boolean mayHedge(final boolean isLastChance) {
+        final long waitedNs = elapsedNs() - queuedNs;
         boolean awaitsLargeValue = false;
         boolean awaitsSilentReplica = false;
         boolean hasOtherReplica = false;
@@ -553,11 +554,17 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
                 awaitsSilentReplica |= node(i).isSilent(state.nowNs());
             } else {
                 hasOtherReplica = true;
-                hasFasterReplica |= ReadPlanner.isFarFaster(node(i), elapsedNs() - queuedNs);
+                hasFasterReplica |= ReadPlanner.isFarFaster(node(i), waitedNs, permit.baselineRttNs());
             }
         }
-        final boolean helps = hasFasterReplica || (awaitsSilentReplica && hasOtherReplica);
-        return reads.mayHedge(isLastChance, awaitsLargeValue && !helps);
+        if (!awaitsLargeValue || hasFasterReplica || (awaitsSilentReplica && hasOtherReplica)) {
+            return reads.mayHedge(isLastChance);
+        }
+        // All links may be full. The next chance comes after half an attempt, and must leave about half of the time.
+        final long leftNs = request.finalDeadlineNs() - state.nowNs();
+        final boolean cannotWait = isLastChance && leftNs - waitedNs < setup.attemptTimeoutNs() / 2;
+        final boolean mustHedge = cannotWait && !permit.limit().isControlled();
+        return permit.isSmall() ? reads.mayHedge(mustHedge) : reads.mayHedgeLarge(mustHedge, permit.largeCount());
     }
 
     @Override

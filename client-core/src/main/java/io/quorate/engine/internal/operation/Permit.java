@@ -67,6 +67,9 @@ final class Permit {
     /** Chooses the window of a single operation. {@code writtenBytes} is 0 for a get. */
     void choose(final long keyHash, final long writtenBytes) {
         use(windows.of(windows.sizes().guess(keyHash, writtenBytes)));
+        if (!isSmall()) {
+            windows.onLargeBegun();
+        }
     }
 
     private void use(final SendWindow chosen) {
@@ -76,8 +79,22 @@ final class Permit {
         }
     }
 
-    private boolean isSmall() {
+    boolean isSmall() {
         return window == windows.of(SizeClass.SMALL);
+    }
+
+    long largeCount() {
+        return windows.largeCount();
+    }
+
+    /** Whether its window is controlled, or is that of large values and gets only late answers. */
+    boolean meetsFullLinks() {
+        return limit().isControlled() || (!isSmall() && limit().isClusterBehind());
+    }
+
+    /** That of small values, so it contains no time for a transfer. */
+    long baselineRttNs() {
+        return windows.of(SizeClass.SMALL).limit().baselineRttNs();
     }
 
     KeySizes sizes() {
@@ -244,7 +261,6 @@ final class Permit {
     /** Prepares it for the slot's next operation. */
     void clear() {
         if (!isSmall()) {
-            windows.onLargeEnded();
             use(windows.of(SizeClass.SMALL));
         }
         hasTicket = false;

@@ -48,7 +48,7 @@ public final class ReadPlanner {
     private static final int FAR_FASTER = 16;
 
     /** Few, since each of these hedges triples the bytes of a get, and all links may be full. */
-    private static final int MAX_SAVED_DOUBTFUL_HEDGES = 2;
+    private static final int MAX_SAVED_LARGE_HEDGES = 2;
 
     private final ReadFanOut fanOut;
     private final String zone;
@@ -57,7 +57,7 @@ public final class ReadPlanner {
     private final Overload overload;
     private final ValueSizes sizes;
     private final HedgeBudget budget = new HedgeBudget(HedgeBudget.MAX_SAVED_HEDGES);
-    private final HedgeBudget doubtfulBudget = new HedgeBudget(MAX_SAVED_DOUBTFUL_HEDGES);
+    private final HedgeBudget largeBudget = new HedgeBudget(MAX_SAVED_LARGE_HEDGES);
     private final HedgeDelay smallDelay;
     private final HedgeDelay largeDelay;
 
@@ -126,13 +126,15 @@ public final class ReadPlanner {
     }
 
     /**
-     * Ranks a replica anew, for the get of a large value that a shrunken send window has held back. The reply times then show mainly
+     * Ranks a replica anew, when the get of a large value is sent over full links. The reply times then show mainly
      * this client's own past queues, and all links are needed. So chance decides more than they do.
      */
     public void rankUnderOverload(final OperationState state, final long keyHash, final int replica, final Node node) {
         if (isPlannedAsLarge(keyHash)) {
+            // On full links every large value is late, so only a node that misses small replies too is avoided.
             final long cost = costOf(node, true);
-            state.planRead().cost(replica, cost >= MISSING_COST ? cost : drawUpTo(drawUpTo(cost)));
+            final boolean isOut = costOf(node, false) >= MISSING_COST;
+            state.planRead().cost(replica, isOut ? cost : drawUpTo(drawUpTo(cost % MISSING_COST)));
         }
     }
 
@@ -266,25 +268,27 @@ public final class ReadPlanner {
         (state.asksLargeValue(replica) ? node.largeValueSpeed() : node.readSpeed()).missed();
     }
 
-    /**
-     * Whether a late get may hedge; see {@link io.quorate.quorum.internal.Effects#mayHedge}. A hedge {@code isDoubtful} if it asks for a
-     * large value, and no other replica is known to be faster.
-     */
-    public boolean mayHedge(final boolean isLastChance, final boolean isDoubtful) {
-        final boolean isPaid =
-                !overload.isShedding() && (isDoubtful ? doubtfulBudget : budget).take(metrics.value(Counter.GETS));
-        final boolean hedges = isPaid || (isLastChance && !isDoubtful);
+    /** Whether a late get may hedge: always if it {@code mustHedge}, and otherwise within the budget. */
+    public boolean mayHedge(final boolean mustHedge) {
+        return mayHedge(mustHedge, budget, metrics.value(Counter.GETS));
+    }
+
+    /** The same for a get in the send window of large values. Only the operations in that window earn its budget. */
+    public boolean mayHedgeLarge(final boolean mustHedge, final long largeCount) {
+        return mayHedge(mustHedge, largeBudget, largeCount);
+    }
+
+    private boolean mayHedge(final boolean mustHedge, final HedgeBudget payer, final long earnedBy) {
+        final boolean hedges = (!overload.isShedding() && payer.take(earnedBy)) || mustHedge;
         metrics.increment(hedges ? Counter.HEDGES : Counter.HEDGES_DENIED);
         return hedges;
     }
 
-    /** Whether a replica would probably have sent a large value in a small part of the time that a get has waited. */
-    public static boolean isFarFaster(final Node node, final long waitedNs) {
-        return FAR_FASTER
-                        * Math.max(
-                                node.largeValueSpeed().averageNs(),
-                                node.readSpeed().latestNs())
-                < waitedNs;
+    /** Whether a replica would probably send a large value in a small part of the time that a get has waited, both beyond the distance. */
+    public static boolean isFarFaster(final Node node, final long waitedNs, final long distanceNs) {
+        final long expectedNs =
+                Math.max(node.largeValueSpeed().averageNs(), node.readSpeed().latestNs());
+        return FAR_FASTER * Math.max(0, expectedNs - distanceNs) < waitedNs - distanceNs;
     }
 
     /** Learns from a put. */

@@ -15,13 +15,17 @@ public final class SendWindows {
     private final SendWindow small;
     private final SendWindow large;
     private final KeySizes sizes = new KeySizes();
-    private final AtomicLong largeEndedCount = new AtomicLong();
+    private final AtomicLong largeCount = new AtomicLong();
 
     public SendWindows(final SendWindow.Client client, final AdaptiveLimit.Settings settings, final long nowNs) {
         this.isAdaptive = settings.isAdaptive();
-        this.small = new SendWindow(
-                client, SizeClass.SMALL, () -> client.endedCount() - largeEndedCount.get(), settings, nowNs);
-        this.large = new SendWindow(client, SizeClass.LARGE, largeEndedCount::get, settings, nowNs);
+        this.small =
+                new SendWindow(client, SizeClass.SMALL, () -> client.endedCount() - largeCount.get(), settings, nowNs);
+        this.large = new SendWindow(client, SizeClass.LARGE, this::largeEndedCount, settings, nowNs);
+    }
+
+    private long largeEndedCount() {
+        return largeCount.get() - large.inFlight();
     }
 
     public SendWindow of(final SizeClass size) {
@@ -32,9 +36,13 @@ public final class SendWindows {
         return sizes;
     }
 
-    /** Counts an operation that has ended in the window of large values, whether it was sent or not. */
-    public void onLargeEnded() {
-        largeEndedCount.incrementAndGet();
+    /** Counts an operation in the window of large values, whether it will be sent or not. */
+    public void onLargeBegun() {
+        largeCount.incrementAndGet();
+    }
+
+    public long largeCount() {
+        return largeCount.get();
     }
 
     /** Admits no more waiters. */

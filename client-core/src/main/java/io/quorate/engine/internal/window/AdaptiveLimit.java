@@ -106,15 +106,16 @@ public final class AdaptiveLimit {
 
     public int get() {
         final int present = limit;
-        if (present != NONE && stage == Stage.BOUNDED) {
-            for (final AdaptiveLimit large : ofLargeValues) {
-                if (large.load.inFlight() > 0) {
-                    // The delay is probably that of the large values, whose own limit has to lower it.
-                    return (int) Math.min(NONE, 2L * present);
-                }
-            }
+        return present != NONE && stage == Stage.BOUNDED ? (int) Math.min(NONE, present * leeway()) : present;
+    }
+
+    /** A bound of small values is wider beside large ones. The delay is probably theirs, so their own limit has to lower it. */
+    private long leeway() {
+        long factor = 1;
+        for (final AdaptiveLimit large : ofLargeValues) {
+            factor = Math.max(factor, large.isClusterBehind() ? 4 : large.load.inFlight() > 0 ? 2 : 1);
         }
-        return present;
+        return factor;
     }
 
     /** {@return the limit if it is controlled, and otherwise {@link #NONE}} */
@@ -163,16 +164,19 @@ public final class AdaptiveLimit {
     }
 
     /**
-     * The time that the phase after this one needs; 0 unless the limit is controlled and this one was slow. With small values it is always
-     * 0: their first phase is half of the cost, so giving up after it wastes too much capacity. A lone operation needs less, or its client
-     * would lose its share.
+     * The time that the phase after this one needs; 0 unless the limit is controlled and this one was slow. A lone operation needs less,
+     * or its client would lose its share.
      */
     public long nextPhaseNs(final Flight flight, final long nowNs) {
-        if (size == SizeClass.SMALL || !isControlled() || flight.rttNs(nowNs) <= scale.promptNs()) {
+        if (!isControlled() || flight.rttNs(nowNs) <= scale.promptNs()) {
             return 0;
         }
         final long delayNs = Math.max(flight.rttNs(nowNs), answers.rttNs());
         return load.inFlight() > 1 ? delayNs + delayNs / 2 : delayNs - delayNs / 4;
+    }
+
+    public long baselineRttNs() {
+        return baseline.usualNs();
     }
 
     public Shedding shedding() {
@@ -234,6 +238,7 @@ public final class AdaptiveLimit {
     /** Takes the round trip of a request outside the window, which is all that a client knows before its first answer. */
     synchronized void onFirstRoundTrip(final long rttNs) {
         if (answers.rttNs() == 0) {
+            baseline.lowerTo(rttNs);
             baseline.raiseTo(rttNs);
         }
     }

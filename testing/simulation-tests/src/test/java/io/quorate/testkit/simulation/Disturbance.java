@@ -38,6 +38,9 @@ record Disturbance(
     /** It bounds the time that a seed takes to run. */
     private static final double MOST_BYTES_PER_TIMEOUT = 4e6;
 
+    /** It bounds the heap that a seed takes. */
+    private static final int LARGEST_IN_BATCH = 64_000;
+
     enum Kind {
         /** The links carry nothing. */
         STALL,
@@ -60,7 +63,9 @@ record Disturbance(
         final List<CallStream> mix = new ArrayList<>();
         for (int number = random.below(3); number >= 0; number--) {
             final Job job = Job.values()[random.below(Job.values().length)];
-            mix.add(new CallStream(number, job, drawSize(random), random.logUniform(1, 30)));
+            final int size = drawSize(random);
+            mix.add(new CallStream(
+                    number, job, job == Job.BATCH ? Math.min(LARGEST_IN_BATCH, size) : size, random.logUniform(1, 30)));
         }
         final int roundTrips =
                 mix.stream().mapToInt(CallStream::roundTrips).max().orElseThrow();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One case for each way in which a send window can itself cause an outage. {@link WindowPropertyTest} draws their variants. */
@@ -56,7 +57,9 @@ final class NarrowLinksTest {
 
         final LargeOverload.Figures figures = overload.run(true);
 
-        assertTrue(figures.smallFailed() == 0 && figures.largeServed() > 0.8, overload + ": " + figures);
+        // A write needs all links. Gets choose among them by chance, and would reach a third by one link alone.
+        final double lowest = job == Job.GET ? 0.55 : 0.8;
+        assertTrue(figures.smallFailed() == 0 && figures.largeServed() > lowest, overload + ": " + figures);
     }
 
     @Test
@@ -93,6 +96,25 @@ final class NarrowLinksTest {
 
         final long hedges = load.clients.get(0).engine().metrics().value(Counter.HEDGES);
         assertTrue(hedges <= load.ended.size() / 10, hedges + " of " + load.ended.size() + ", with seed " + SEED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 25, 300, 1", "1000, 150, 2000, 5000", "100000, 20, 2000, 200000"})
+    void shouldHedgeInTimeWhenOneLinkBecomesSlow(
+            final int bytes, final int rttMs, final int timeoutMs, final int slowRate) {
+        for (int node = 0; node < 3; node++) {
+            final CallStream gets = new CallStream(0, Job.GET, bytes, 1);
+            final LoadedCluster load =
+                    new Deployment(3, 1, Crowd.TIMEOUT_NS, rttMs * MS, MS).start(SEED, true, List.of(gets));
+            final List<Bandwidth> links = load.limitBandwidth(3 * LINK_RATE);
+            gets.rehearse(load);
+            links.subList(2 * node, 2 * node + 2).forEach(link -> link.setRate(slowRate));
+            load.timeoutNs = timeoutMs * MS;
+            IntStream.range(0, 30).forEach(call -> load.call(0, Job.GET, call % 8, new byte[bytes]));
+            load.awaitCalls();
+
+            assertEquals(0, load.count(call -> call.result() != Result.SUCCEEDED), "node " + node + ", seed " + SEED);
+        }
     }
 
     @Test
