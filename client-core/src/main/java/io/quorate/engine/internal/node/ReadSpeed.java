@@ -3,6 +3,7 @@ package io.quorate.engine.internal.node;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.TimeUnit;
 
 /**
  * How fast a node has answered recent reads of one kind, for gets that choose among replicas.
@@ -21,6 +22,8 @@ public final class ReadSpeed {
 
     private volatile long averageNs;
     private long latestNs;
+    private long turnNs;
+    private boolean hasHadTurn;
     private volatile boolean missing;
     private boolean isSpared;
     private int fadesWhileMissing;
@@ -69,6 +72,17 @@ public final class ReadSpeed {
     /** Whether a read has failed or was late, and the node has answered none since. */
     public boolean isMissing() {
         return missing;
+    }
+
+    /** Notes that a get has chosen the node while the replicas take turns. */
+    public void takeTurn(final long nowNs) {
+        turnNs = nowNs;
+        hasHadTurn = true;
+    }
+
+    /** The time since {@link #takeTurn}; a day before the first. */
+    public long sinceTurnNs(final long nowNs) {
+        return hasHadTurn ? nowNs - turnNs : TimeUnit.DAYS.toNanos(1);
     }
 
     /** The latest reply time, which shows a growing queue sooner than the average. */

@@ -334,8 +334,8 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         if (state.isPlanned()) {
             state.postponeHedge(queuedNs);
-            for (int i = 0; permit.meetsFullLinks() && i < replicas.count(); i++) {
-                reads.rankUnderOverload(state, keyHash, i, node(i));
+            if (permit.meetsFullLinks()) {
+                reads.rankInTurn(state, keyHash, replicas.count(), this::node);
             }
         }
         machine.begin(state, this);
@@ -557,13 +557,16 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
                 hasFasterReplica |= ReadPlanner.isFarFaster(node(i), waitedNs, permit.baselineRttNs());
             }
         }
-        if (!awaitsLargeValue || hasFasterReplica || (awaitsSilentReplica && hasOtherReplica)) {
-            return reads.mayHedge(isLastChance);
-        }
-        // All links may be full. The next chance comes after half an attempt, and must leave about half of the time.
+        // The next chance comes after half an attempt, and must leave about half of the time.
         final long leftNs = request.finalDeadlineNs() - state.nowNs();
         final boolean cannotWait = isLastChance && leftNs - waitedNs < setup.attemptTimeoutNs() / 2;
-        final boolean mustHedge = cannotWait && !permit.limit().isControlled();
+        final boolean isControlled = permit.limit().isControlled();
+        // Under overload, a busy replica seems silent too.
+        final boolean awaitsLostReplica = awaitsSilentReplica && hasOtherReplica && (cannotWait || !isControlled);
+        if (!awaitsLargeValue || hasFasterReplica || awaitsLostReplica) {
+            return reads.mayHedge(isLastChance);
+        }
+        final boolean mustHedge = cannotWait && !isControlled;
         return permit.isSmall() ? reads.mayHedge(mustHedge) : reads.mayHedgeLarge(mustHedge, permit.largeCount());
     }
 

@@ -13,6 +13,8 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaReply;
+import java.util.Objects;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,9 @@ public final class ReadPlanner {
 
     /** A link that is only somewhat faster would soon be full too, if all late gets turned to it. */
     private static final int FAR_FASTER = 16;
+
+    /** A replica waits for this share of its reply time before its next turn. */
+    private static final int TURN_SHARE = 32;
 
     /** Few, since each of these hedges triples the bytes of a get, and all links may be full. */
     private static final int MAX_SAVED_LARGE_HEDGES = 2;
@@ -126,20 +131,32 @@ public final class ReadPlanner {
     }
 
     /**
-     * Ranks a replica anew, when the get of a large value is sent over full links. The reply times then show mainly
-     * this client's own past queues, and all links are needed. So chance decides more than they do.
+     * Ranks the replicas anew, when the get of a large value is sent over full links. The reply times then show mainly this client's own
+     * past queues, and all links are needed. So the replicas take turns, and a slow one only waits longer for its next.
      */
-    public void rankUnderOverload(final OperationState state, final long keyHash, final int replica, final Node node) {
-        if (isPlannedAsLarge(keyHash)) {
-            // On full links every large value is late, so only a node that misses small replies too is avoided.
-            final long cost = costOf(node, true);
-            final boolean isOut = costOf(node, false) >= MISSING_COST;
-            state.planRead().cost(replica, isOut ? cost : drawUpTo(drawUpTo(cost % MISSING_COST)));
+    public void rankInTurn(
+            final OperationState state, final long keyHash, final int count, final IntFunction<Node> replicas) {
+        if (!isPlannedAsLarge(keyHash)) {
+            return;
         }
-    }
-
-    private long drawUpTo(final long highest) {
-        return Math.floorMod(env.random(), highest + 1);
+        Node next = null;
+        long lowest = Long.MAX_VALUE;
+        for (int i = 0; i < count; i++) {
+            final Node node = replicas.apply(i);
+            // On full links every reply is late, so a late one alone does not count against a node.
+            final boolean isOut = !node.isConnected()
+                    || node.isUnhealthy()
+                    || (node.readSpeed().isMissing() && node.isSilent(state.nowNs()));
+            final long turnNs = costOf(node, true) % MISSING_COST / TURN_SHARE
+                    - node.largeValueSpeed().sinceTurnNs(state.nowNs());
+            final long cost = isOut ? MISSING_COST + turnNs : turnNs;
+            state.planRead().cost(i, cost);
+            if (cost < lowest) {
+                lowest = cost;
+                next = node;
+            }
+        }
+        Objects.requireNonNull(next).largeValueSpeed().takeTurn(state.nowNs());
     }
 
     /** Whether every get asks every replica, be it only for the version. */
@@ -246,7 +263,7 @@ public final class ReadPlanner {
      * until it is overloaded, and then all to the next.
      */
     private long spreadOf(final long averageNs) {
-        return averageNs <= UNQUEUED_NS ? 0 : drawUpTo(averageNs - UNQUEUED_NS);
+        return averageNs <= UNQUEUED_NS ? 0 : Math.floorMod(env.random(), averageNs - UNQUEUED_NS);
     }
 
     /** Learns how long a replica took for a read of a planned get. */

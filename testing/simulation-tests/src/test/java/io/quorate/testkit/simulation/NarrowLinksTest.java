@@ -57,9 +57,7 @@ final class NarrowLinksTest {
 
         final LargeOverload.Figures figures = overload.run(true);
 
-        // A write needs all links. Gets choose among them by chance, and would reach a third by one link alone.
-        final double lowest = job == Job.GET ? 0.55 : 0.8;
-        assertTrue(figures.smallFailed() == 0 && figures.largeServed() > lowest, overload + ": " + figures);
+        assertTrue(figures.smallFailed() == 0 && figures.largeServed() > 0.8, overload + ": " + figures);
     }
 
     @Test
