@@ -57,7 +57,7 @@ class ChainedGetTest {
         watch = () -> seen.add(List.of(
                 "pool " + field(engine, "slots", "head"),
                 "in flight " + field(engine, "gate", "counts"),
-                "window " + field(engine, "window", "admitted"),
+                "window " + field(engine, "windows", "small", "admitted"),
                 "lingering " + field(engine, "shards", "lingering", "entered"),
                 "inbox is empty " + field(inbox, "isEmpty"),
                 field(inbox, "filling"),
