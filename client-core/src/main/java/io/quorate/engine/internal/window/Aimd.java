@@ -132,11 +132,17 @@ final class Aimd {
         return Math.max(baseline.usualNs(), toleratedNs);
     }
 
-    /** A long route has more jitter. Large values queue even on a link that is often idle, so they get what their timeout can spare. */
+    /** A long route has more jitter. */
     private long allowedQueueNs() {
-        final long spareNs = (long) (scale.horizonNs() / 2.0 / meanRoundTrips) - usualNs();
-        final long ofLargeNs = size == SizeClass.LARGE ? Math.min(2 * scale.queueNs(), spareNs) : 0;
-        return Math.max(Math.max(scale.queueNs(), ofLargeNs), baseline.lowestNs() / 2);
+        final long ofAnyNs = Math.max(scale.queueNs(), baseline.lowestNs() / 2);
+        return size == SizeClass.LARGE ? Math.max(ofAnyNs, queueOfLargeNs()) : ofAnyNs;
+    }
+
+    /** Large values queue even on a link that is often idle, and may wait a round trip for space on their connection. */
+    private long queueOfLargeNs() {
+        final long longestRttNs = (long) (scale.horizonNs() / meanRoundTrips);
+        final long onLinkNs = Math.min(2 * scale.queueNs(), longestRttNs / 2 - usualNs());
+        return Math.max(onLinkNs, Math.min(baseline.lowestNs(), longestRttNs - usualNs()));
     }
 
     /** A little jitter does not count. It differs among clients, and the one with the highest goal would starve the others. */
