@@ -9,8 +9,7 @@ import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.ring.KeyHash;
 import io.quorate.time.Env;
-import java.nio.ByteBuffer;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 
 /**
  * The send windows of atomic keys: one for each {@link SizeClass}. A client with a fixed window uses only that of small values.
@@ -43,7 +42,7 @@ final class RoundWindows {
                 settings,
                 SizeClass.LARGE,
                 phases,
-                shedding -> new Backlog(env, mailbox, answers, shedding, new HashMap<ByteBuffer, Integer>()),
+                shedding -> new Backlog(env, mailbox, answers, shedding, new LinkedHashMap<>()),
                 env.nowNs());
     }
 
