@@ -223,10 +223,14 @@ public final class AdaptiveLimit {
     }
 
     private void open(final long nowNs) {
+        open(nowNs, 0);
+    }
+
+    private void open(final long nowNs, final long shorterByNs) {
         stage = Stage.OPEN;
         limit = NONE;
         // A burst of large values fills a link within one round trip.
-        openUntilNs = nowNs + (size == SizeClass.SMALL ? baseline.usualNs() : 0) + scale.promptNs();
+        openUntilNs = nowNs + (size == SizeClass.SMALL ? baseline.usualNs() : 0) + scale.promptNs() - shorterByNs;
         recent.note(load.endedCount(), nowNs);
     }
 
@@ -308,9 +312,8 @@ public final class AdaptiveLimit {
             baseline.observe(rttNs, nowNs);
         }
         if (baseline.isPrompt(rttNs) && !holdsCallsBack) {
-            open(nowNs);
             // An answer that is nearly late vouches for a shorter time.
-            openUntilNs -= Math.max(0, rttNs - baseline.usualNs()) / 2;
+            open(nowNs, Math.max(0, rttNs - baseline.usualNs()) / 2);
             nextCheckNs = nowNs + scale.promptNs() / CHECKS_PER_PROMPT;
         } else if (stage == Stage.BOUNDED) {
             onLateAnswer(flight, nowNs);
