@@ -3,6 +3,7 @@ package io.quorate.testkit;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * A request that owns its bytes: made by hand, or copied from what a transport was sent.
@@ -98,9 +99,7 @@ public record TestRequest(
      */
     public static TestRequest of(final byte kind, final byte[] key, final byte[] value, final Version version) {
         final ByteBuffer bytes = ByteBuffer.allocate(key.length + value.length + 3 * PADDING_BYTES);
-        while (bytes.hasRemaining()) {
-            bytes.put(PADDING);
-        }
+        Arrays.fill(bytes.array(), PADDING);
         final int valueOffset = PADDING_BYTES + key.length + PADDING_BYTES;
         bytes.put(PADDING_BYTES, key).put(valueOffset, value).position(1);
         return new TestRequest(

@@ -27,6 +27,7 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -500,10 +501,7 @@ final class SimulatedNode {
                     new Answer(null, ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, "no room, by seed"));
             return;
         }
-        world.trace(
-                TraceType.SERVE,
-                name(),
-                request.kind() ^ request.timestamp() ^ request.bytes().hashCode());
+        world.trace(TraceType.SERVE, name(), request.kind() ^ request.timestamp() ^ hashOfStart(request.bytes()));
         servedData += request.kind() == ReplicaRequest.RING_STATE ? 0 : 1;
         unanswered++;
         final int crashesBefore = crashCount;
@@ -535,6 +533,11 @@ final class SimulatedNode {
                         sink.onAnswer(answer);
                     }
                 });
+    }
+
+    /** The hash of whole large values would take a quarter of a simulation's time. */
+    private static int hashOfStart(final ByteBuffer bytes) {
+        return bytes.slice(bytes.position(), Math.min(bytes.remaining(), 1_024)).hashCode();
     }
 
     /** Returns the node's ring reply, which some planted bugs falsify. */
