@@ -6,7 +6,7 @@ final class RoundTrip {
     private static final int WEIGHT = 8;
     private static final int MAX_FACTOR = 4;
 
-    /** A disk explains no longer average. */
+    /** A disk explains no larger difference between a write and a read. */
     private static final long SLOWEST_DISK_NS = 50_000_000;
 
     private static final long STALE_NS = 1_000_000_000;
@@ -16,20 +16,6 @@ final class RoundTrip {
 
     void add(final long tookNs, final long nowNs) {
         addedNs = nowNs;
-        approach(tookNs);
-    }
-
-    /**
-     * Takes a phase of a quicker kind. An average that an overload has left behind would otherwise stay for ever: writers wait that long
-     * for abandoned rounds, and so time out before they can measure a write.
-     */
-    void fadeTo(final long quickerNs, final long nowNs) {
-        if (averageNs > Math.max(SLOWEST_DISK_NS, MAX_FACTOR * quickerNs) && nowNs - addedNs > STALE_NS) {
-            approach(quickerNs);
-        }
-    }
-
-    private void approach(final long tookNs) {
         final long sampleNs = Math.max(tookNs, MIN_NS);
         if (averageNs == 0) {
             averageNs = sampleNs;
@@ -39,6 +25,16 @@ final class RoundTrip {
         } else {
             // One stall must not make every pause long.
             averageNs += (Math.min(sampleNs, MAX_FACTOR * averageNs) - averageNs) / WEIGHT;
+        }
+    }
+
+    /**
+     * Takes a phase of a quicker kind. An average that an overload has left behind would otherwise stay for ever: writers wait that long
+     * for abandoned rounds, and so time out before they can measure a write.
+     */
+    void fadeTo(final long quickerNs, final long nowNs) {
+        if (averageNs > quickerNs + SLOWEST_DISK_NS && nowNs - addedNs > STALE_NS) {
+            averageNs = (averageNs + quickerNs) / 2;
         }
     }
 

@@ -41,7 +41,17 @@ final class OpenRound {
     }
 
     boolean isAbandoned(final long timeoutNs, final KeyEffects out) {
-        return ageNs >= Math.max(MIN_ROUND_TRIPS * out.roundTripNs(), patienceNs(timeoutNs));
+        final long ofRouteNs = MIN_ROUND_TRIPS * out.roundTripNs();
+        if (ofRouteNs <= patienceNs(timeoutNs)) {
+            return ageNs >= patienceNs(timeoutNs);
+        }
+        // The calls of a distant client would time out while they watch, and so could never write the key.
+        return ageNs >= ofRouteNs || ageOfBallotNs(out) >= Math.max(ofRouteNs, timeoutNs) + Ballots.LONGEST_SKIP_NS;
+    }
+
+    /** The clocks may differ, but a wrong age only makes a rival repeat its round. */
+    private long ageOfBallotNs(final KeyEffects out) {
+        return step == null ? 0 : TimeUnit.MILLISECONDS.toNanos(out.wallMs() - Ballots.wallMsOf(step));
     }
 
     static long patienceNs(final long timeoutNs) {

@@ -24,6 +24,16 @@ final class RoundTripTest {
     }
 
     @Test
+    void shouldFadeToTheDistanceWhenReadsAreNotMuchQuicker() {
+        writes.add(450 * MS, 0);
+        for (int i = 0; i < 3; i++) {
+            writes.fadeTo(120 * MS, 2_000 * MS);
+        }
+
+        assertTrue(writes.nsOr(writes) <= 170 * MS);
+    }
+
+    @Test
     void shouldKeepItsAverageWhenWritesStillMeasureIt() {
         assertEquals(1_500, afterQuickReads(1_500, 500));
     }
