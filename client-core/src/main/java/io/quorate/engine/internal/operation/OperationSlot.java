@@ -64,6 +64,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private final SlotPool<OperationSlot> slots;
 
     private final Permit permit;
+    private final HedgeRule hedgeRule;
 
     private final AdmissionGate gate;
 
@@ -140,6 +141,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         this.setup = setup;
         this.retryBudget = retryBudget;
         this.reads = reads;
+        this.hedgeRule = new HedgeRule(state, replicas, permit, reads);
 
         this.repairs = repairs;
         this.accounting = accounting;
@@ -543,31 +545,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     @Override
     public boolean mayHedge(final boolean isLastChance) {
         final long waitedNs = elapsedNs() - queuedNs;
-        boolean awaitsLargeValue = false;
-        boolean awaitsSilentReplica = false;
-        boolean hasOtherReplica = false;
-        boolean hasFasterReplica = false;
-        for (int i = 0; i < replicas.count(); i++) {
-            if (state.isOutstanding(i)) {
-                reads.missed(state, i, node(i));
-                awaitsLargeValue |= state.asksLargeValue(i);
-                awaitsSilentReplica |= node(i).isSilent(state.nowNs());
-            } else {
-                hasOtherReplica = true;
-                hasFasterReplica |= ReadPlanner.isFarFaster(node(i), waitedNs, permit.baselineRttNs());
-            }
-        }
         // The next chance comes after half an attempt, and must leave about half of the time.
         final long leftNs = request.finalDeadlineNs() - state.nowNs();
-        final boolean cannotWait = isLastChance && leftNs - waitedNs < setup.attemptTimeoutNs() / 2;
-        final boolean isControlled = permit.limit().isControlled();
-        // Under overload, a busy replica seems silent too.
-        final boolean awaitsLostReplica = awaitsSilentReplica && hasOtherReplica && (cannotWait || !isControlled);
-        if (!awaitsLargeValue || hasFasterReplica || awaitsLostReplica) {
-            return reads.mayHedge(isLastChance);
-        }
-        final boolean mustHedge = cannotWait && !isControlled;
-        return permit.isSmall() ? reads.mayHedge(mustHedge) : reads.mayHedgeLarge(mustHedge, permit.largeCount());
+        return hedgeRule.allows(waitedNs, isLastChance, leftNs - waitedNs >= setup.attemptTimeoutNs() / 2);
     }
 
     @Override

@@ -43,11 +43,8 @@ public final class ReadPlanner {
     /** More than any reply time. */
     private static final long MISSING_COST = 1L << 60;
 
-    /** Up to this reply time, a node has no queue that is worth spreading the gets for. */
-    private static final long UNQUEUED_NS = 1_000_000;
-
-    /** A link that is only somewhat faster would soon be full too, if all late gets turned to it. */
-    private static final int FAR_FASTER = 16;
+    /** Up to this reply time, a node has no queue that is worth spreading the gets for. Spread gets share fewer frames. */
+    private static final long UNQUEUED_NS = 10_000_000;
 
     /** A replica waits for this share of its reply time before its next turn. */
     private static final int TURN_SHARE = 32;
@@ -299,13 +296,6 @@ public final class ReadPlanner {
         final boolean hedges = (!overload.isShedding() && payer.take(earnedBy)) || mustHedge;
         metrics.increment(hedges ? Counter.HEDGES : Counter.HEDGES_DENIED);
         return hedges;
-    }
-
-    /** Whether a replica would probably send a large value in a small part of the time that a get has waited, both beyond the distance. */
-    public static boolean isFarFaster(final Node node, final long waitedNs, final long distanceNs) {
-        final long expectedNs =
-                Math.max(node.largeValueSpeed().averageNs(), node.readSpeed().latestNs());
-        return FAR_FASTER * Math.max(0, expectedNs - distanceNs) < waitedNs - distanceNs;
     }
 
     /** Learns from a put. */

@@ -1,0 +1,69 @@
+package io.quorate.engine.internal.operation;
+
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.read.ReadPlanner;
+import io.quorate.quorum.internal.OperationState;
+
+/**
+ * Decides whether a late get may ask further replicas. A hedge for a large value triples the bytes of its get. So while all links are
+ * slow, it needs a budget, or a replica that is clearly better than the late one.
+ *
+ * <p><b>Threads.</b> The owner of the slot's shard. <b>Allocation.</b> None.
+ */
+final class HedgeRule {
+    /** A link that is only somewhat faster would soon be full too, if all late gets turned to it. */
+    private static final int FAR_FASTER = 16;
+
+    private final OperationState state;
+    private final Replicas replicas;
+    private final Permit permit;
+    private final ReadPlanner reads;
+
+    HedgeRule(final OperationState state, final Replicas replicas, final Permit permit, final ReadPlanner reads) {
+        this.state = state;
+        this.replicas = replicas;
+        this.permit = permit;
+        this.reads = reads;
+    }
+
+    /**
+     * Also tells the planner which replicas are late.
+     *
+     * @param hasTimeToWait whether a later hedge would still be in time
+     */
+    boolean allows(final long waitedNs, final boolean isLastChance, final boolean hasTimeToWait) {
+        boolean awaitsLargeValue = false;
+        boolean awaitsSilentReplica = false;
+        boolean hasOtherReplica = false;
+        boolean hasFasterReplica = false;
+        for (int i = 0; i < replicas.count(); i++) {
+            final Node node = replicas.node(i);
+            if (state.isOutstanding(i)) {
+                reads.missed(state, i, node);
+                awaitsLargeValue |= state.asksLargeValue(i);
+                awaitsSilentReplica |= node.isSilent(state.nowNs());
+            } else if (!node.isSilent(state.nowNs())) {
+                hasOtherReplica = true;
+                hasFasterReplica |= isFarFaster(node, waitedNs);
+            }
+        }
+        final boolean cannotWait = isLastChance && !hasTimeToWait;
+        // Under overload, a busy replica seems silent too.
+        final boolean awaitsLostReplica = awaitsSilentReplica
+                && hasOtherReplica
+                && (cannotWait || !permit.limit().isControlled());
+        if (!awaitsLargeValue || hasFasterReplica || awaitsLostReplica) {
+            return reads.mayHedge(isLastChance);
+        }
+        final boolean mustHedge = cannotWait && !permit.meetsFullLinks();
+        return permit.isSmall() ? reads.mayHedge(mustHedge) : reads.mayHedgeLarge(mustHedge, permit.largeCount());
+    }
+
+    /** Whether a replica would probably send a large value in a small part of the time that the get has waited, both beyond the distance. */
+    private boolean isFarFaster(final Node node, final long waitedNs) {
+        final long distanceNs = permit.baselineRttNs();
+        final long expectedNs =
+                Math.max(node.largeValueSpeed().averageNs(), node.readSpeed().latestNs());
+        return FAR_FASTER * Math.max(0, expectedNs - distanceNs) < waitedNs - distanceNs;
+    }
+}
