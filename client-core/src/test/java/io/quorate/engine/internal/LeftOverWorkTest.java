@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.slot.AdmissionGate;
-import io.quorate.engine.internal.slot.SendWindow;
+import io.quorate.engine.internal.slot.SendWindows;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.ClientMetrics;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ class LeftOverWorkTest {
             List.of(),
             new SlotPool<>(1),
             new AdmissionGate(1, 1, env),
-            new SendWindow(() -> 1, new AdaptiveLimit.Settings(1, false), 0),
+            new SendWindows(() -> 1, new AdaptiveLimit.Settings(1, false), 0).of(SizeClass.SMALL),
             1,
             env,
             metrics,

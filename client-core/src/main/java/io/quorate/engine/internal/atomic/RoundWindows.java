@@ -44,6 +44,7 @@ final class RoundWindows {
                 phases,
                 shedding -> new Backlog(env, mailbox, answers, shedding, new LinkedHashMap<>()),
                 env.nowNs());
+        large.limit.takeDistanceFrom(small.limit);
     }
 
     RoundWindow of(final SizeClass size) {

@@ -57,10 +57,6 @@ public final class SendWindow implements AdaptiveLimit.Load {
     /** Written under the lock. A stale read is harmless. */
     private int queuedPermits;
 
-    public SendWindow(final Client client, final AdaptiveLimit.Settings settings, final long nowNs) {
-        this(client, SizeClass.SMALL, client::endedCount, settings, nowNs);
-    }
-
     SendWindow(
             final Client client,
             final SizeClass size,

@@ -22,6 +22,7 @@ public final class SendWindows {
         this.small =
                 new SendWindow(client, SizeClass.SMALL, () -> client.endedCount() - largeCount.get(), settings, nowNs);
         this.large = new SendWindow(client, SizeClass.LARGE, this::largeEndedCount, settings, nowNs);
+        large.limit().takeDistanceFrom(small.limit());
     }
 
     private long largeEndedCount() {

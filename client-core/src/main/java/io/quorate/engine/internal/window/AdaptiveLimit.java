@@ -81,6 +81,7 @@ public final class AdaptiveLimit {
 
     private @Nullable Aimd control;
     private long endedNs;
+    private long waitedNs;
     private AdaptiveLimit[] ofLargeValues = {};
 
     public AdaptiveLimit(final Settings settings, final SizeClass size, final Load load, final long nowNs) {
@@ -93,6 +94,7 @@ public final class AdaptiveLimit {
         this.recent = new RecentEnds(scale.timeoutNs(), nowNs);
         this.bound = new Bound(scale, nowNs);
         this.shedding = new Shedding(this, scale, isAdaptive, nowNs);
+        this.waitedNs = nowNs;
         this.openUntilNs = nowNs;
         this.nextCheckNs = nowNs;
     }
@@ -102,6 +104,11 @@ public final class AdaptiveLimit {
         ofLargeValues = all.stream()
                 .filter(other -> size == SizeClass.SMALL && other.size == SizeClass.LARGE)
                 .toArray(AdaptiveLimit[]::new);
+    }
+
+    /** Lets a limit of large values tell distance from time on a link. Comes before the client is shared. */
+    public void takeDistanceFrom(final AdaptiveLimit small) {
+        baseline.takeDistanceFrom(small.baseline);
     }
 
     public int get() {
@@ -172,7 +179,7 @@ public final class AdaptiveLimit {
             return 0;
         }
         final long delayNs = Math.max(flight.rttNs(nowNs), answers.rttNs());
-        return load.inFlight() > 1 ? delayNs + delayNs / 2 : delayNs - delayNs / 4;
+        return load.inFlight() > 1 ? delayNs + Math.max(0, delayNs - baseline.distanceNs()) / 2 : delayNs - delayNs / 4;
     }
 
     public long baselineRttNs() {
@@ -387,8 +394,11 @@ public final class AdaptiveLimit {
             control.raiseTo(load.inFlight() + 1);
             follow(control);
         }
-        // A client whose answers are still slow, or few, may only have had luck, so it waits twice as long.
-        final boolean isSure = control.isIdle() && answers.servedRate() * scale.timeoutNs() >= 2 * Bound.LOWEST;
+        waitedNs = load.hasWaiters() ? nowNs : waitedNs;
+        // A client whose calls still wait, or whose answers are slow or few, may only have had luck.
+        final boolean isSure = nowNs - waitedNs > scale.timeoutNs() / 2
+                && control.isIdle()
+                && answers.servedRate() * scale.timeoutNs() >= 2 * Bound.LOWEST;
         if (!load.hasWaiters() && shedding.calmNs(nowNs) > (isSure ? 1 : 2) * scale.timeoutNs()) {
             control = null;
             neededNs = 0;

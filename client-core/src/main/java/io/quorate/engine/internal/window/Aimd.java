@@ -58,7 +58,7 @@ final class Aimd {
         this.size = size;
         this.beganNs = nowNs;
         this.lateNs = nowNs;
-        this.formerRate = onset.rate();
+        this.formerRate = 2 * onset.rate();
         // Only this cut follows the delay. If later ones did, a client that meets the rest of this queue would fall far
         // behind the others.
         this.limit = onset.inFlight() * Math.min(1, (double) goalNs() / onset.rttNs());
@@ -71,9 +71,11 @@ final class Aimd {
         return (int) limit;
     }
 
-    /** With less time left, an operation might end in doubt. One step of a small limit changes the delay much. */
+    /** With less time left, an operation might end in doubt. One step of a small limit changes its wait in the queues much. */
     long neededNs() {
-        return (long) (2 * Math.max(0.75 * scale.queueNs(), meanDurationNs * (1 + 2 / limit)));
+        final double distanceNs = Math.min(meanDurationNs, baseline.distanceNs() * meanRoundTrips);
+        return (long)
+                (distanceNs + 2 * Math.max(0.75 * scale.queueNs(), (meanDurationNs - distanceNs) * (1 + 2 / limit)));
     }
 
     /** Whether the nodes' queues are nearly empty. */
@@ -120,7 +122,14 @@ final class Aimd {
         if (isLate && flight.sentNs() - drainedNs >= 0) {
             cut(Math.max((long) meanRttNs, goalNs()), nowNs);
         } else if (nowNs - lateNs > scale.queueNs() / 2 && isInUse(flight)) {
-            raise(flight.weight(), Math.max(meanRttNs, (double) rttNs), durationNs, nowNs);
+            raise(flight.weight(), Math.max(meanRttNs, (double) rttNs), nowNs);
+        }
+        // A distant client has few rounds in a timeout, too few to double its way back. The first try leaves space for
+        // bursts, and each further one takes half as much.
+        final double onRoute = formerRate * baseline.distanceNs() * meanRoundTrips;
+        if (isIdle((double) rttNs) && limit < onRoute) {
+            limit = onRoute;
+            formerRate /= 2;
         }
     }
 
@@ -132,17 +141,17 @@ final class Aimd {
         return Math.max(baseline.usualNs(), toleratedNs);
     }
 
-    /** A long route has more jitter. */
+    /**
+     * A queue as long as the round trip keeps the nodes busy after a cut. Large values get more, since they queue even on a link that is
+     * often idle. Both hold only as far as the timeout can spare that.
+     */
     private long allowedQueueNs() {
-        final long ofAnyNs = Math.max(scale.queueNs(), baseline.lowestNs() / 2);
-        return size == SizeClass.LARGE ? Math.max(ofAnyNs, queueOfLargeNs()) : ofAnyNs;
-    }
-
-    /** Large values queue even on a link that is often idle, and may wait a round trip for space on their connection. */
-    private long queueOfLargeNs() {
         final long longestRttNs = (long) (scale.horizonNs() / meanRoundTrips);
-        final long onLinkNs = Math.min(2 * scale.queueNs(), longestRttNs / 2 - usualNs());
-        return Math.max(onLinkNs, Math.min(baseline.lowestNs(), longestRttNs - usualNs()));
+        final long ofRouteNs =
+                Math.max(baseline.lowestNs() / 2, Math.min(baseline.distanceNs(), longestRttNs - usualNs()));
+        final long ofLargeNs =
+                size == SizeClass.LARGE ? Math.min(2 * scale.queueNs(), longestRttNs / 2 - usualNs()) : 0;
+        return Math.max(scale.queueNs(), Math.max(ofRouteNs, ofLargeNs));
     }
 
     /** A little jitter does not count. It differs among clients, and the one with the highest goal would starve the others. */
@@ -195,7 +204,7 @@ final class Aimd {
     }
 
     /** The baseline RTT may be a queue too, so fast growth stops short of the goal. */
-    private void raise(final int weight, final double rttNs, final long durationNs, final long nowNs) {
+    private void raise(final int weight, final double rttNs, final long nowNs) {
         final double headroom = Math.min(1, Math.max(0, goalNs() / Math.max(1, rttNs) - 1));
         // After a whole timeout without a late answer, the capacity has probably grown.
         final boolean isCalm = nowNs - lateNs > scale.timeoutNs();
@@ -203,11 +212,5 @@ final class Aimd {
         final double whileBusy = isCalm ? headroom / 4 : 0;
         final double step = Math.max(STEP / Math.sqrt(limit), Math.min(STEP, 1.0 / limit()));
         limit += weight * Math.max(step, isIdle(rttNs) ? whileIdle : whileBusy);
-        // A distant client has few rounds in a timeout, too few to double its way back. If the former rate is too high,
-        // the next try takes half of it.
-        if (isIdle(rttNs) && limit < formerRate * durationNs) {
-            limit = formerRate * durationNs;
-            formerRate /= 2;
-        }
     }
 }

@@ -10,6 +10,9 @@ final class BaselineRtt {
     private volatile long lowestNs;
     private volatile long usualNs;
 
+    /** That of the client's small values, unless this is one. */
+    private BaselineRtt ofSmallValues = this;
+
     private long periodBeganNs;
     private long periodLowestNs;
     private long periodSumNs;
@@ -20,12 +23,22 @@ final class BaselineRtt {
         this.scale = scale;
     }
 
-    /** The distance alone. */
+    /** Comes before the client is shared. */
+    void takeDistanceFrom(final BaselineRtt small) {
+        ofSmallValues = small;
+    }
+
+    /** The part of {@link #lowestNs} that is surely not the time of a large value on a link. More operations do not lengthen it. */
+    long distanceNs() {
+        return Math.min(lowestNs, ofSmallValues.lowestNs);
+    }
+
+    /** The round trip without its jitter. */
     long lowestNs() {
         return lowestNs;
     }
 
-    /** The distance with its usual jitter. */
+    /** The round trip with its usual jitter. */
     long usualNs() {
         return usualNs;
     }

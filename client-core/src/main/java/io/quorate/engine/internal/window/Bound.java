@@ -60,7 +60,7 @@ final class Bound {
             // The keys of one batch are one load, not a rising one.
             levelInFlight = flight.inFlight();
         }
-        return flight.inFlight() > 3 * levelInFlight
+        return flight.inFlight() > 3L * Math.max(2, levelInFlight)
                 && apartNs >= scale.promptNs() / 2
                 && flight.sentNs() - beganNs < rttNs;
     }

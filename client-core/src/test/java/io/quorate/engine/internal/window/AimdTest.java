@@ -113,12 +113,23 @@ final class AimdTest {
     }
 
     @Test
-    void shouldReturnToTheFormerRateAtOnceWhenTheQueuesAreEmpty() {
+    void shouldAllowTwiceTheFormerRateAtOnceWhenTheQueuesAreEmpty() {
         baseline.raiseTo(1_000 * MS);
         final Aimd.Onset onset = new Aimd.Onset(4, 0.5 / MS, TIMEOUT_NS, 1_000 * MS);
         final Aimd aimd = new Aimd(scale, SizeClass.SMALL, baseline, onset, nowNs);
         runRound(aimd, load -> 1_000);
 
-        assertEquals(500, aimd.limit());
+        assertEquals(1_000, aimd.limit());
+    }
+
+    @Test
+    void shouldNotJumpWhenTheBaselineIsTheTimeOfALargeValueOnItsLink() {
+        baseline.raiseTo(1_000 * MS);
+        baseline.takeDistanceFrom(new BaselineRtt(scale));
+        final Aimd.Onset onset = new Aimd.Onset(4, 0.5 / MS, TIMEOUT_NS, 1_000 * MS);
+        final Aimd aimd = new Aimd(scale, SizeClass.LARGE, baseline, onset, nowNs);
+        runRound(aimd, load -> 1_000);
+
+        assertTrue(aimd.limit() <= 2, aimd.limit() + " operations");
     }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One case for each way in which a send window can itself cause an outage. {@link WindowPropertyTest} draws their variants. */
 @Tag("slow")
@@ -42,6 +43,21 @@ final class NarrowLinksTest {
         final List<CallStream> gets = List.of(new CallStream(0, Job.GET, 10_000, 260));
 
         assertRecovers(new Disturbance(SEED, NEAR, gets, 0.45, 0.05, Disturbance.Kind.STALL, 1, 1_500 * MS));
+    }
+
+    /** The clients are distant. Their updates meet rounds that they have abandoned, or their limits have few rounds in which to grow. */
+    @ParameterizedTest
+    @ValueSource(longs = {10_173, 40_196, 40_257, 40_277, 40_334, 40_371})
+    void shouldRecoverWhenADisturbanceLeavesItsTracesInADistantClient(final long seed) {
+        assertRecovers(Disturbance.draw(seed));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.5, 1", "1.5, 6", "10, 7"})
+    void shouldNotTripleTheLoadByHedgesWhenAllReplicasAreBusy(final double factor, final long seed) {
+        final Peak.Figures figures = new Peak(1, factor, Job.GET, Peak.Values.LARGE, Peak.Twist.NONE).run(seed);
+
+        assertTrue(figures.hold(), figures + ", with seed " + seed);
     }
 
     private static void assertRecovers(final Disturbance disturbance) {

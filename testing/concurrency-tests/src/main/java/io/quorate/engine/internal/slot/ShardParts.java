@@ -2,6 +2,7 @@ package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Gauges;
@@ -13,7 +14,8 @@ import java.util.List;
 final class ShardParts {
     static final Env ENV = new StillEnv(() -> {});
     static final AdmissionGate IN_FLIGHT = new AdmissionGate(1, 1, ENV);
-    static final SendWindow WINDOW = new SendWindow(() -> 1, new AdaptiveLimit.Settings(1, false), 0);
+    static final SendWindow WINDOW =
+            new SendWindows(() -> 1, new AdaptiveLimit.Settings(1, false), 0).of(SizeClass.SMALL);
     static final ClientMetrics METRICS = new ClientMetrics(new NoGauges());
     static final GuardedListener LISTENER = new GuardedListener(ClientListener.NONE, METRICS);
 
