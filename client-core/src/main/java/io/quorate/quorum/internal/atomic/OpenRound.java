@@ -19,9 +19,13 @@ final class OpenRound {
     private long sinceNs;
     private long ageNs;
 
+    /** By the replicas' clocks. If its writer's clock is far behind, that writer has to repeat its round. */
+    private long ballotAgeNs;
+
     void clear() {
         step = null;
         ageNs = 0;
+        ballotAgeNs = 0;
     }
 
     /** Notes a read that has found no chosen state. */
@@ -33,6 +37,8 @@ final class OpenRound {
             sinceNs = out.nowNs();
         }
         ageNs = out.nowNs() - sinceNs;
+        ballotAgeNs = TimeUnit.MILLISECONDS.toNanos(
+                read.clocks().earliestMs(out.nowNs(), out.wallMs()) - Ballots.wallMsOf(step));
     }
 
     /** For how long it was seen to stand still. */
@@ -46,12 +52,7 @@ final class OpenRound {
             return ageNs >= patienceNs(timeoutNs);
         }
         // The calls of a distant client would time out while they watch, and so could never write the key.
-        return ageNs >= ofRouteNs || ageOfBallotNs(out) >= Math.max(ofRouteNs, timeoutNs) + Ballots.LONGEST_SKIP_NS;
-    }
-
-    /** The clocks may differ, but a wrong age only makes a rival repeat its round. */
-    private long ageOfBallotNs(final KeyEffects out) {
-        return step == null ? 0 : TimeUnit.MILLISECONDS.toNanos(out.wallMs() - Ballots.wallMsOf(step));
+        return ageNs >= ofRouteNs || ballotAgeNs >= Math.max(ofRouteNs, timeoutNs) + Ballots.LONGEST_SKIP_NS;
     }
 
     static long patienceNs(final long timeoutNs) {
