@@ -192,6 +192,16 @@ public interface StorageEngine extends AutoCloseable {
     }
 
     /**
+     * The faults that operators must see. Does not block, also while the disk hangs.
+     *
+     * @return {@link StoreCondition#SOUND} by default
+     * @since 0.9.0
+     */
+    default StoreCondition condition() {
+        return StoreCondition.SOUND;
+    }
+
+    /**
      * How many of the {@link #entryCount} records are tombstones, the promises of atomic keys included. Does not block.
      *
      * @return the count; -1 if the engine has not counted them

@@ -467,6 +467,16 @@ public final class StorageNode implements AutoCloseable {
         return SpaceFigures.of(engine, store.purgeObstacle());
     }
 
+    /**
+     * Tells whether the store is stalled or damaged. Does not block.
+     *
+     * @return its present condition
+     * @since 0.9.0
+     */
+    public StoreCondition condition() {
+        return engine.condition();
+    }
+
     /** {@return the node's wall clock, in milliseconds since 1970} */
     public long wallMs() {
         return env.wallMs();
@@ -497,6 +507,10 @@ public final class StorageNode implements AutoCloseable {
             return "the node is closed";
         }
         final ServedRing current = ring.served();
+        final String stall = condition().stall();
+        if (stall != null) {
+            return "the store is stalled: " + stall;
+        }
         return current.votes() ? null : current.whyNoVote();
     }
 
@@ -524,6 +538,16 @@ public final class StorageNode implements AutoCloseable {
                         null,
                         "Tombstones, the promises of atomic keys included; NaN if unknown.",
                         () -> SpaceFigures.orNaN(space().deadCount())),
+                NodeMeter.gauge(
+                        "quorate.node.stalled",
+                        null,
+                        "1 while the store gets no work done, since its disk hangs or has failed, else 0.",
+                        () -> condition().isStalled() ? 1 : 0),
+                NodeMeter.gauge(
+                        "quorate.node.damaged",
+                        null,
+                        "1 if the store has met a damaged record or block, else 0.",
+                        () -> condition().isDamaged() ? 1 : 0),
                 NodeMeter.gauge(
                         "quorate.node.rate.limits",
                         null,

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
@@ -52,6 +53,7 @@ final class Committer implements Runnable {
     private final boolean syncs;
     private final Damages damages;
     private final FolderWatch watch;
+    private final StallWatch stalls;
     private final DamageMark mark;
     private final StoreIdentity identity;
     private final Consumer<String> onFailure;
@@ -60,7 +62,7 @@ final class Committer implements Runnable {
     private StoreBatch filling;
     private StoreBatch committing;
     private boolean isClosing;
-    private volatile boolean isFailed;
+    private volatile @Nullable String failure;
     private volatile boolean expectsAtomicRecords;
     private boolean hasRaisedFormat;
 
@@ -97,6 +99,7 @@ final class Committer implements Runnable {
             final StoreSummary stored,
             final Damages damages,
             final FolderWatch watch,
+            final StallWatch stalls,
             final DamageMark mark,
             final StoreIdentity identity,
             final Consumer<String> onFailure,
@@ -111,11 +114,12 @@ final class Committer implements Runnable {
         this.keyCount = stored.keyCount();
         this.damages = damages;
         this.watch = watch;
+        this.stalls = stalls;
         this.mark = mark;
         this.identity = identity;
         this.onFailure = onFailure;
         this.readAhead = readAhead;
-        this.lookup = new Lookup(allocator);
+        this.lookup = new Lookup(allocator, Integer.MAX_VALUE);
         this.filling = new StoreBatch(maxBatchBytes, allocator);
         this.committing = new StoreBatch(maxBatchBytes, allocator);
     }
@@ -130,7 +134,7 @@ final class Committer implements Runnable {
         final boolean isOpen;
         boolean isTaken = false;
         synchronized (lock) {
-            isOpen = !isClosing && !isFailed;
+            isOpen = !isClosing && !isFailed();
             if (isOpen) {
                 isTaken = filling.add(token, key, request, reply);
                 if (!frame.isOpen) {
@@ -188,7 +192,13 @@ final class Committer implements Runnable {
     }
 
     boolean isFailed() {
-        return isFailed;
+        return failure != null;
+    }
+
+    /** Why the store refuses everything, and what to do; null if it does not. */
+    @Nullable
+    String failure() {
+        return failure;
     }
 
     /** Syncs what was acknowledged before, for the modes that do not sync each store. On any thread; stores do not wait for it. */
@@ -198,10 +208,13 @@ final class Committer implements Runnable {
         }
         // Before the sync: what is written while it runs may need another one.
         hasUnsynced = false;
+        stalls.syncs.begin();
         try {
             database.syncLogs();
         } catch (final IOException | RuntimeException e) {
             fail(e);
+        } finally {
+            stalls.syncs.end();
         }
     }
 
@@ -213,12 +226,15 @@ final class Committer implements Runnable {
                 awaitEndOfBurst();
             }
             takeBatch();
+            stalls.writes.begin();
             try {
                 commit(committing, replies);
             } catch (final Throwable e) {
                 // The batch may or may not be on disk, and later writes cannot be trusted either.
                 fail(e);
                 answerAll(committing, ReplicaListener.MAYBE_APPLIED, "the disk failed: " + e.getMessage());
+            } finally {
+                stalls.writes.end();
             }
             committing.clear();
         }
@@ -560,10 +576,10 @@ final class Committer implements Runnable {
     /** Refuses everything from now on, and tells why. On any thread; only the first reason counts. */
     void stop(final String reason) {
         synchronized (lock) {
-            if (isFailed) {
+            if (isFailed()) {
                 return;
             }
-            isFailed = true;
+            failure = reason;
         }
         try {
             onFailure.accept(reason);

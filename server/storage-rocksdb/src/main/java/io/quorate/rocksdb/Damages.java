@@ -18,7 +18,8 @@ final class Damages {
     private final DamageMark mark;
     private final AtomicLong count = new AtomicLong();
     private volatile @Nullable Throwable damagedBlock;
-    private boolean isContained;
+    private volatile boolean hasDamagedRecord;
+    private volatile boolean isContained;
 
     Damages(final Database database, final DamageMark mark) {
         this.database = database;
@@ -46,7 +47,23 @@ final class Damages {
     void note(final @Nullable Throwable problem) {
         if (problem != null && DamageMark.isDamage(problem)) {
             damagedBlock = problem;
+        } else if (problem instanceof DamagedRecordException || isUnreadable(problem)) {
+            hasDamagedRecord = true;
         }
+    }
+
+    /** A bad sector. Other errors of a read, such as too many open files, say nothing of the disk. RocksDB tells them apart only by text. */
+    private static boolean isUnreadable(final @Nullable Throwable problem) {
+        return problem instanceof RocksDBException
+                && String.valueOf(problem.getMessage()).contains("Input/output error");
+    }
+
+    /** What is damaged, and what to do; null if no damage is known. Does not wait for the disk. */
+    @Nullable
+    String damage() {
+        return isContained || hasDamagedBlock() || hasDamagedRecord
+                ? "some of its keys cannot be read: while the others are healthy, " + DamageMark.CURE
+                : null;
     }
 
     /** Whether a compaction would meet damage, as far as anybody has seen. */

@@ -12,15 +12,17 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Reads single keys through reused direct buffers. Not thread-safe. */
+/**
+ * Reads single keys through reused direct buffers. Larger records come through the heap, since only a garbage collection frees a direct
+ * buffer, and their number does not cause one. Not thread-safe.
+ */
 final class Lookup {
-    private static final int KEPT_BYTES = 1 << 16;
-
     /** A miss without a probe costs about as much as so many probes. */
     private static final int PROBES_AFTER_MISS = 16;
 
     private final StoredRecord record = new StoredRecord();
     private final IntFunction<ByteBuffer> allocator;
+    private final int maxDirectBytes;
     private ByteBuffer place;
     private ByteBuffer found;
     private int probesLeft;
@@ -29,8 +31,10 @@ final class Lookup {
      * Creates one that aims at nothing.
      *
      * @param allocator allocates direct buffers
+     * @param maxDirectBytes the largest record for which its buffer grows
      */
-    Lookup(final IntFunction<ByteBuffer> allocator) {
+    Lookup(final IntFunction<ByteBuffer> allocator, final int maxDirectBytes) {
+        this.maxDirectBytes = maxDirectBytes;
         this.allocator = allocator;
         this.place = allocator.apply(1 << 9);
         this.found = allocator.apply(1 << 12);
@@ -59,10 +63,23 @@ final class Lookup {
     StoredRecord read(final RocksDB db, final ReadOptions options) throws RocksDBException, DamagedRecordException {
         int size = get(db, options);
         while (size > found.capacity()) {
-            found = allocator.apply(size);
+            if (size > maxDirectBytes) {
+                return readIntoHeap(db, options);
+            }
+            // At least twice the size, so that all buffers which it has outgrown take less than the present one.
+            found = allocator.apply((int) Math.min(maxDirectBytes, Math.max(size, 2L * found.capacity())));
             size = get(db, options);
         }
         return size == RocksDB.NOT_FOUND ? record.pointNowhere() : record.check(place.position(0), found);
+    }
+
+    private StoredRecord readIntoHeap(final RocksDB db, final ReadOptions options)
+            throws RocksDBException, DamagedRecordException {
+        final byte[] bytes = db.get(options, place());
+        // A record of its own, or this lookup would keep the bytes for as long as it waits in a pool.
+        return bytes == null
+                ? record.pointNowhere()
+                : new StoredRecord().check(place.position(0), ByteBuffer.wrap(bytes));
     }
 
     /**
@@ -96,11 +113,6 @@ final class Lookup {
         final byte[] copy = new byte[place.limit()];
         place.get(0, copy);
         return copy;
-    }
-
-    /** Whether a large value has made it so large that it should not be kept. */
-    boolean isLarge() {
-        return found.capacity() > KEPT_BYTES;
     }
 
     private int get(final RocksDB db, final ReadOptions options) throws RocksDBException {

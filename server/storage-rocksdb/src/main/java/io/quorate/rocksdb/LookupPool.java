@@ -7,6 +7,7 @@ import java.util.function.IntFunction;
 /** Lends lookups to threads. Thread-safe and bounded; thread locals would pile up with virtual threads. */
 final class LookupPool {
     private static final int SLOTS = 64;
+    private static final int MAX_DIRECT_BYTES = 1 << 16;
 
     private final AtomicReferenceArray<Lookup> free = new AtomicReferenceArray<>(SLOTS);
     private final IntFunction<ByteBuffer> allocator;
@@ -17,13 +18,11 @@ final class LookupPool {
 
     Lookup take() {
         final Lookup kept = free.getAndSet(slot(), null);
-        return kept == null ? new Lookup(allocator) : kept;
+        return kept == null ? new Lookup(allocator, MAX_DIRECT_BYTES) : kept;
     }
 
     void giveBack(final Lookup lookup) {
-        if (!lookup.isLarge()) {
-            free.set(slot(), lookup);
-        }
+        free.set(slot(), lookup);
     }
 
     private static int slot() {

@@ -5,6 +5,7 @@ import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageEngine.Visitor;
+import io.quorate.node.StoreCondition;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.SyncMode;
 import io.quorate.ring.KeyHash;
@@ -53,6 +54,9 @@ final class RocksEngine implements StorageEngine {
     private final FolderWatch watch;
     private final ThreadPoolExecutor diskReaders;
     private final ScheduledExecutorService keeper;
+    private final StallWatch stalls = new StallWatch();
+    private final ScheduledExecutorService stallTimer =
+            Executors.newSingleThreadScheduledExecutor(threads("quorate-stall-watch"));
     private final TreeBuilder treeBuilder;
     private final Compactor compactor;
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -98,6 +102,7 @@ final class RocksEngine implements StorageEngine {
                 summary,
                 damages,
                 watch,
+                stalls,
                 folder.damageMark(),
                 folder.identity(),
                 options.onFailure(),
@@ -117,6 +122,7 @@ final class RocksEngine implements StorageEngine {
             final long everyNs = options.sync().intervalNs();
             keeper.scheduleWithFixedDelay(this::syncNow, everyNs, everyNs, TimeUnit.NANOSECONDS);
         }
+        stallTimer.scheduleWithFixedDelay(stalls::tick, StallWatch.TICK_MS, StallWatch.TICK_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(this::lookAfterFolder, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(
                 () -> copyAsRequested(env), COPY_REQUESTS_MS, COPY_REQUESTS_MS, TimeUnit.MILLISECONDS);
@@ -194,6 +200,7 @@ final class RocksEngine implements StorageEngine {
             return;
         }
         Exception problem = null;
+        stalls.reads.begin();
         try {
             final Lookup lookup = lookups.take();
             lookup.aimAt(ByteBuffer.wrap(place), 0, place.length);
@@ -207,6 +214,7 @@ final class RocksEngine implements StorageEngine {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, "the read failed: " + e);
             return;
         } finally {
+            stalls.reads.end();
             users.leave();
         }
         answer(reply, problem);
@@ -294,6 +302,14 @@ final class RocksEngine implements StorageEngine {
         return space.allowedBytes();
     }
 
+    /** A store that has failed counts as stalled. A node inside an application keeps running with it. */
+    @Override
+    public StoreCondition condition() {
+        final String failure = committer.failure();
+        return new StoreCondition(
+                failure != null ? "it has stopped, because " + failure : stalls.stall(), damages.damage());
+    }
+
     @Override
     public long tombstoneCount() {
         return committer.dead().tombstoneCount();
@@ -313,6 +329,7 @@ final class RocksEngine implements StorageEngine {
         }
         committer.finish();
         keeper.shutdown();
+        stallTimer.shutdown();
         diskReaders.shutdown();
         users.shut();
         if (Thread.currentThread() == committing) {

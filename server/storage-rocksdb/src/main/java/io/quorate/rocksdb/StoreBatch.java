@@ -32,11 +32,11 @@ final class StoreBatch {
     private static final int REQUEST_FLAGS = 4;
     private static final int FIELDS = 5;
 
-    private final long maxBytes;
     private final IntFunction<ByteBuffer> allocator;
     private final StoredRecord sealer = new StoredRecord();
     private int[] fields = new int[1 << 8];
     private @Nullable NodeReply[] replies = new NodeReply[1 << 6];
+    private long maxBytes;
     private int count;
     private ByteBuffer bytes;
     private ByteBuffer places;
@@ -70,7 +70,20 @@ final class StoreBatch {
         if (count == MAX_STORES || (count > 0 && used + size > maxBytes)) {
             return false;
         }
-        reserve(size);
+        try {
+            reserve(size);
+        } catch (final OutOfMemoryError e) {
+            if (count == 0) {
+                throw e;
+            }
+            // The JVM's limit on direct memory is lower than this store expects. Each further try would take it half a
+            // second.
+            maxBytes = bytes.capacity();
+            LOG.warn(
+                    "at most {} bytes of writes can wait for the disk: raise -XX:MaxDirectMemorySize for more",
+                    maxBytes);
+            return false;
+        }
         if (count == replies.length) {
             replies = Arrays.copyOf(replies, 2 * count);
         }
@@ -240,7 +253,9 @@ final class StoreBatch {
         count = 0;
         used = 0;
         copied = 0;
-        if (bytes.capacity() > KEPT_BYTES) {
+        // Only a garbage collection frees a direct buffer. So one of the usual size stays, or those that it drops would
+        // pile up.
+        if (bytes.capacity() > Math.max(KEPT_BYTES, maxBytes)) {
             try {
                 use(allocator.apply(FIRST_BYTES));
             } catch (final OutOfMemoryError e) {
@@ -257,7 +272,8 @@ final class StoreBatch {
     private void reserve(final long size) {
         final long needed = used + size;
         if (needed > bytes.capacity()) {
-            final long larger = Math.max(needed, Math.min(2L * bytes.capacity(), Integer.MAX_VALUE));
+            final long mostBytes = Math.min(needed <= maxBytes ? maxBytes : Long.MAX_VALUE, Integer.MAX_VALUE);
+            final long larger = Math.max(needed, Math.min(2L * bytes.capacity(), mostBytes));
             use(allocator.apply(Math.toIntExact(larger)).put(0, bytes, 0, used));
         }
     }

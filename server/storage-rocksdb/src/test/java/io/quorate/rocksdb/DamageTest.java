@@ -173,6 +173,7 @@ class DamageTest {
                     () -> store.engine.scan(new byte[0], new byte[0], 1_000, true, (key, entry) -> true));
             store.store("other", "works", 1);
             assertEquals("works", store.read("other"));
+            assertTrue(store.node.condition().isDamaged() && store.node.notReady() == null);
         }
     }
 

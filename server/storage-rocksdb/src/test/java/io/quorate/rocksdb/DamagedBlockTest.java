@@ -153,11 +153,13 @@ class DamagedBlockTest {
         try (Stores store = Stores.open(data)) {
             Poll.until("the damage is marked", new DamageMark(data)::isSet);
             assertNull(store.engine.hashTree());
+            assertTrue(store.node.condition().isDamaged());
         }
         flipTheMiddle();
 
         try (Stores store = Stores.open(data)) {
             Poll.until("the mark is gone", () -> !new DamageMark(data).isSet());
+            Poll.until("the store is sound", () -> !store.node.condition().isDamaged());
             writeMuch(store, outerKeys(), 10);
             Poll.until("the file is rewritten", () -> !Files.exists(sorted));
         }

@@ -35,6 +35,7 @@ class LostFolderTest {
         assertInstanceOf(String.class, answer, "the write was acknowledged");
         final String said = store.failure.get(60, TimeUnit.SECONDS);
         assertTrue(said.contains(reason), said);
+        assertTrue(String.valueOf(store.node.condition().stall()).contains(reason), store.node::notReady);
     }
 
     @ParameterizedTest

@@ -37,6 +37,21 @@ class StoreBatchTest {
     }
 
     @Test
+    void shouldRefuseFurtherStoresWhenItsBufferCannotGrow() {
+        final StoreBatch batch = new StoreBatch(32 << 20, size -> {
+            if (size > 1 << 20) {
+                throw new OutOfMemoryError("no direct memory");
+            }
+            return ByteBuffer.allocateDirect(size);
+        });
+
+        assertTrue(add(batch, 600_000));
+        assertFalse(add(batch, 600_000));
+        batch.clear();
+        assertTrue(add(batch, 600_000));
+    }
+
+    @Test
     void shouldLimitTheValuesThatPurgesCopy() {
         final StoreBatch batch = new StoreBatch(1_000, ByteBuffer::allocateDirect);
         assertTrue(batch.admitsCopy(5_000), "a large value alone");

@@ -3,6 +3,7 @@ package io.quorate.testkit;
 import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageEngine;
+import io.quorate.node.StoreCondition;
 import io.quorate.node.StoreFacts;
 import io.quorate.transport.ReplicaRequest;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,11 @@ public abstract class ForwardingEngine implements StorageEngine {
     @Override
     public long allowedBytes() {
         return delegate.allowedBytes();
+    }
+
+    @Override
+    public StoreCondition condition() {
+        return delegate.condition();
     }
 
     @Override
