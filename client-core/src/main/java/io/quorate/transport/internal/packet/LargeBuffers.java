@@ -26,6 +26,11 @@ public final class LargeBuffers {
         this.maxKeptBytes = MAX_KEPT_BYTES / parts;
     }
 
+    /** One that keeps no more than so many bytes, nor more than usual. */
+    public static LargeBuffers keepingAtMost(final long bytes) {
+        return new LargeBuffers((int) ((MAX_KEPT_BYTES - 1) / Math.max(1, bytes) + 1));
+    }
+
     /** A heap buffer with any content, of at least that size and at most about twice as much. */
     public ByteBuffer take(final int bytes) {
         wasUsed = true;

@@ -9,6 +9,7 @@ import io.quorate.serving.internal.access.NodeHandler;
 import io.quorate.serving.internal.limits.ClientLimits;
 import io.quorate.serving.internal.limits.ClientLoad;
 import io.quorate.serving.internal.limits.LoadReservation;
+import io.quorate.serving.internal.limits.MessageBudget;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.frame.FrameFormat;
@@ -319,6 +320,7 @@ public final class OpenRequests {
         private long callId;
         private byte kind;
         private int requestBytes;
+        private int handedOverBytes;
         private long deadlineNs;
         private boolean isOpen;
         private boolean isCancelled;
@@ -350,6 +352,10 @@ public final class OpenRequests {
 
         void close() {
             isOpen = false;
+            if (handedOverBytes != 0) {
+                share.loop().handover().give(handedOverBytes);
+                handedOverBytes = 0;
+            }
             if (hasFailed) {
                 hasFailed = false;
                 detail = null;
@@ -363,7 +369,21 @@ public final class OpenRequests {
 
         @Override
         public void onReply(final NodeReply answered) {
-            hand();
+            final int bytes = answered.valueLength();
+            if (bytes < Handover.COUNTED_FROM_BYTES || loop.inEventLoop()) {
+                hand();
+            } else if (share.loop().handover().tryTake(bytes)) {
+                handedOverBytes = bytes;
+                hand();
+            } else {
+                answered.trim(0);
+                final boolean isRead = kind == ReplicaRequest.READ || kind == ReplicaRequest.READ_PAIR;
+                onFailure(
+                        answered,
+                        isRead ? ReplicaListener.OVERLOADED : ReplicaListener.MAYBE_APPLIED,
+                        ReplicaListener.CODE_OVERLOADED,
+                        MessageBudget.NO_MEMORY_FOR_ANSWER);
+            }
         }
 
         @Override

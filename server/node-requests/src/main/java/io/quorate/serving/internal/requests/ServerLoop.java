@@ -25,7 +25,8 @@ public final class ServerLoop {
 
     private final SingleThreadEventLoop executor;
     private final ArrayDeque<Share> waiting = new ArrayDeque<>();
-    private final LargeBuffers buffers = new LargeBuffers();
+    private final LargeBuffers buffers;
+    private final Handover handover;
     private final ByteBufAllocator allocator = new LoopAllocator();
     private final Runnable runSlice = this::runSlice;
     private final Runnable afterPass = this::afterPass;
@@ -34,8 +35,15 @@ public final class ServerLoop {
     private boolean isLargeReplyLent;
     private boolean isSlicePlanned;
 
-    ServerLoop(final SingleThreadEventLoop executor) {
+    ServerLoop(final SingleThreadEventLoop executor, final LargeBuffers buffers, final Handover handover) {
         this.executor = executor;
+        this.buffers = buffers;
+        this.handover = handover;
+    }
+
+    /** For any thread. All loops of the node share it. */
+    Handover handover() {
+        return handover;
     }
 
     public SingleThreadEventLoop executor() {

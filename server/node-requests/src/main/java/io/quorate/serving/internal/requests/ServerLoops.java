@@ -2,6 +2,7 @@ package io.quorate.serving.internal.requests;
 
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadEventLoop;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
+import io.quorate.transport.internal.packet.LargeBuffers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -12,12 +13,24 @@ public final class ServerLoops {
 
     private static final long TRIM_GAP_S = 10;
 
+    /** Of the heap: as much as the answers of one client may take once the loops have them. */
+    private static final int HANDOVER_SHARE = 8;
+
+    /** Of the heap, for the spare buffers of all loops together. */
+    private static final int SPARE_SHARE = 16;
+
     private final List<ServerLoop> loops = new ArrayList<>();
     private final AtomicInteger handedOut = new AtomicInteger();
 
     public ServerLoops(final Iterable<EventExecutor> group) {
-        for (final EventExecutor executor : group) {
-            loops.add(new ServerLoop((SingleThreadEventLoop) executor));
+        final long heapBytes = Runtime.getRuntime().maxMemory();
+        final List<EventExecutor> executors = new ArrayList<>();
+        group.forEach(executors::add);
+        final Handover handover = new Handover(heapBytes / HANDOVER_SHARE);
+        final long spareBytes = heapBytes / SPARE_SHARE / executors.size();
+        for (final EventExecutor executor : executors) {
+            loops.add(
+                    new ServerLoop((SingleThreadEventLoop) executor, LargeBuffers.keepingAtMost(spareBytes), handover));
         }
     }
 
