@@ -3,10 +3,12 @@ package io.quorate.transport.grpc;
 import io.grpc.ManagedChannel;
 import io.quorate.internal.files.BuildCommit;
 import io.quorate.internal.files.ReleaseNumber;
+import io.quorate.node.StoreCondition;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.grpc.internal.wire.ConditionMessages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node tells operators of itself. Any client that may connect may ask.
@@ -24,11 +27,27 @@ import java.util.concurrent.TimeUnit;
  * @param build what it runs
  * @param floorLeadMs for how long it refuses all atomic writes, because its clock was set back; usually 0
  * @param maxBehindMs how far a write's version may be behind its clock; {@link Long#MAX_VALUE} if it does not tell
+ * @param condition whether its store is stalled or damaged; null if it does not tell, as before 0.9.0
  */
-public record NodeReport(NodeCommits.Build build, long floorLeadMs, long maxBehindMs) {
+public record NodeReport(
+        NodeCommits.Build build,
+        long floorLeadMs,
+        long maxBehindMs,
+        @Nullable StoreCondition condition) {
 
     /** Of a node that does not answer. */
     public static final NodeReport UNKNOWN = new NodeReport(NodeCommits.Build.UNKNOWN, 0, Long.MAX_VALUE);
+
+    /**
+     * Creates the report of a node that does not tell its condition.
+     *
+     * @param build as in the canonical constructor
+     * @param floorLeadMs as in the canonical constructor
+     * @param maxBehindMs as in the canonical constructor
+     */
+    public NodeReport(final NodeCommits.Build build, final long floorLeadMs, final long maxBehindMs) {
+        this(build, floorLeadMs, maxBehindMs, null);
+    }
 
     /**
      * Asks all nodes at once, and blocks.
@@ -72,7 +91,8 @@ public record NodeReport(NodeCommits.Build build, long floorLeadMs, long maxBehi
                             BuildCommit.isHash(commit) ? commit : null,
                             ReleaseNumber.ofNode(told.getRelease(), commit)),
                     told.getFloorLeadMs(),
-                    told.getMaxBehindMs() == 0 ? Long.MAX_VALUE : told.getMaxBehindMs());
+                    told.getMaxBehindMs() == 0 ? Long.MAX_VALUE : told.getMaxBehindMs(),
+                    ConditionMessages.in(told));
         } catch (final ExecutionException e) {
             return UNKNOWN;
         }

@@ -2,12 +2,14 @@ package io.quorate.transport.grpc;
 
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
+import io.quorate.node.StoreCondition;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
+import io.quorate.transport.grpc.internal.wire.ConditionMessages;
 import io.quorate.transport.grpc.internal.wire.RingMessages;
 import java.io.IOException;
 import java.util.UUID;
@@ -26,6 +28,7 @@ final class OperatorChannel {
     private boolean isUnverified;
     private @Nullable String name;
     private @Nullable UUID history;
+    private volatile @Nullable StoreCondition condition;
 
     OperatorChannel(final GrpcTransport transport, final NodeDescriptor node) {
         this.dial = () -> transport.newChannel(node, false, () -> {});
@@ -54,9 +57,10 @@ final class OperatorChannel {
 
     /** The first answer fixes the node's identity. */
     RingState ring(final Deadline deadline) throws IOException {
-        final RingState ring = decode(KVStoreGrpc.newBlockingStub(channel)
+        final RingStateResponse response = KVStoreGrpc.newBlockingStub(channel)
                 .withDeadline(deadline)
-                .getRingState(RingStateRequest.getDefaultInstance()));
+                .getRingState(RingStateRequest.getDefaultInstance());
+        final RingState ring = decode(response);
         final ClusterFacts cluster = ring.cluster();
         final UUID told = cluster == null ? null : cluster.history();
         if (name != null && !name.equals(ring.selfName())) {
@@ -68,7 +72,14 @@ final class OperatorChannel {
         name = ring.selfName();
         history = told;
         isUnverified = false;
+        condition = ConditionMessages.in(response);
         return ring;
+    }
+
+    /** From the last answer to {@link #ring}; null if there is none, or the node does not tell. */
+    @Nullable
+    StoreCondition condition() {
+        return condition;
     }
 
     private static RingState decode(final RingStateResponse response) throws IOException {

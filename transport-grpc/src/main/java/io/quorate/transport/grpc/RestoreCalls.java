@@ -8,6 +8,7 @@ import io.quorate.internal.net.PeerText;
 import io.quorate.node.ClockResetStep;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RecordImport;
+import io.quorate.node.StoreCondition;
 import io.quorate.proto.v1.DescribeRequest;
 import io.quorate.proto.v1.DescribeResponse;
 import io.quorate.proto.v1.ImportRequest;
@@ -165,6 +166,17 @@ public final class RestoreCalls implements AutoCloseable {
         } catch (final StatusRuntimeException e) {
             throw failure(e, "it is no Quorate node");
         }
+    }
+
+    /**
+     * Tells whether the node's store was stalled when it last sent its ring.
+     *
+     * @return false also if the node does not tell
+     * @since 0.9.0
+     */
+    public boolean isStalled() {
+        final StoreCondition condition = channel.condition();
+        return condition != null && condition.isStalled();
     }
 
     /**

@@ -30,6 +30,7 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.wire.BadAnswerException;
+import io.quorate.transport.grpc.internal.wire.ConditionMessages;
 import io.quorate.transport.grpc.internal.wire.Failure;
 import io.quorate.transport.grpc.internal.wire.RingMessages;
 import io.quorate.transport.grpc.internal.wire.RosterMessages;
@@ -192,6 +193,7 @@ public final class KvStoreMethods {
                     .setFeatures(state.features())
                     .setFloorLeadMs(storage.floorLeadMs())
                     .setMaxBehindMs(storage.maxBehindMs())
+                    .setCondition(ConditionMessages.of(storage.condition()))
                     .setCapabilities(Capabilities.QUORATE_NODE);
             for (final RingMember member : state.members()) {
                 out.putNodes(member.node().name(), member.active());

@@ -1,0 +1,33 @@
+package io.quorate.transport.grpc.internal.wire;
+
+import io.quorate.internal.net.PeerText;
+import io.quorate.node.StoreCondition;
+import io.quorate.proto.kvstore.RingStateResponse;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the condition of a node's store to its message and back. */
+public final class ConditionMessages {
+    private ConditionMessages() {}
+
+    public static io.quorate.proto.v1.StoreCondition of(final StoreCondition condition) {
+        return io.quorate.proto.v1.StoreCondition.newBuilder()
+                .setStall(Objects.requireNonNullElse(condition.stall(), ""))
+                .setDamage(Objects.requireNonNullElse(condition.damage(), ""))
+                .build();
+    }
+
+    /** Null if the node is too old to tell. */
+    public static @Nullable StoreCondition in(final RingStateResponse told) {
+        return told.hasCondition()
+                ? new StoreCondition(
+                        textOf(told.getCondition().getStall()),
+                        textOf(told.getCondition().getDamage()))
+                : null;
+    }
+
+    /** A peer's text ends up on a terminal. */
+    private static @Nullable String textOf(final String text) {
+        return text.isEmpty() ? null : PeerText.clean(text);
+    }
+}
