@@ -77,6 +77,20 @@ final class ZonesTest {
     }
 
     @Test
+    void shouldNameAZoneWhenAChangeBringsANewOne() {
+        cluster("init --members=a:1,b:1,c:1 --zones=eu-1a,eu-1b,eu-1c --vnodes=8");
+
+        for (final String change : List.of("add --zone=eu-1A d:1", "rezone eu-1A b:1")) {
+            cluster(change + " --dry-run").expect(0, "warning: the zone eu-1A is new, beside eu-1a, eu-1b, eu-1c");
+        }
+    }
+
+    @Test
+    void shouldWarnWhenTheZonesOfANewClusterDifferOnlyByCase() {
+        cluster("init --members=a:1,b:1,c:1 --zones=x,X,y").expect(0, "warning: the zones X, x differ only by case");
+    }
+
+    @Test
     void shouldWarnWhenANewClusterHasTooFewZones() {
         cluster("init --members=a:1,b:1,c:1 --zones=x,x,y").expect(0, "warning: about 100.0% of the keys");
     }

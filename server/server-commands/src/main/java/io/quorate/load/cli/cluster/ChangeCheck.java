@@ -32,6 +32,7 @@ final class ChangeCheck {
     private final List<String> leaving;
     private final List<String> silent;
     private final List<String> withoutVote;
+    private final List<String> stalled;
     private final RingState ring;
     private final RingSnapshot placement;
 
@@ -40,6 +41,7 @@ final class ChangeCheck {
             final RingState ring,
             final List<NodeDescriptor> members,
             final Map<String, RingState> served,
+            final List<String> stalled,
             final Terms terms) {
         final List<String> after = members.stream().map(NodeDescriptor::name).toList();
         this.terms = terms;
@@ -51,6 +53,7 @@ final class ChangeCheck {
         this.withoutVote = without(before, silent).stream()
                 .filter(name -> !FoundCluster.votes(Objects.requireNonNull(served.get(name))))
                 .toList();
+        this.stalled = without(before.stream().filter(stalled::contains).toList(), withoutVote);
         this.placement = FailureTolerance.place(ring, members);
     }
 
@@ -88,10 +91,14 @@ final class ChangeCheck {
     }
 
     private List<String> notVoting() {
-        return Stream.concat(silent.stream(), withoutVote.stream()).toList();
+        return Stream.of(silent, withoutVote, stalled).flatMap(List::stream).toList();
     }
 
     private String advice() {
+        if (!stalled.isEmpty()) {
+            return "Stalled: " + String.join(", ", stalled)
+                    + ", see 'quorate ring'. It begins once they all serve, or with --force";
+        }
         final String waits = "It begins once they vote, or with --force";
         if (silent.size() != 1
                 || !withoutVote.isEmpty()
@@ -116,6 +123,7 @@ final class ChangeCheck {
         addLine(lines, "answer", without(before, silent));
         addLine(lines, "do not answer", silent);
         addLine(lines, "have no vote", withoutVote);
+        addLine(lines, "are stalled", stalled);
         addLine(lines, "new in the ring", joining);
         final String obstacle = obstacle();
         lines.add(

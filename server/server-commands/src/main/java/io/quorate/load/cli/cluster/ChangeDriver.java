@@ -11,6 +11,7 @@ import io.quorate.ring.RingState;
 import io.quorate.ringsource.RingSource;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +41,8 @@ final class ChangeDriver {
 
     /** The members that the last question has not found. */
     private final Map<String, MemberAnswer.Missing> missing = new LinkedHashMap<>();
+
+    private final List<String> stalled = new ArrayList<>();
 
     private String lastPrinted = "";
 
@@ -171,7 +174,7 @@ final class ChangeDriver {
         if (served.isEmpty() && missing.values().stream().anyMatch(answer -> answer.stranger() != null)) {
             throw new CommandFailure(ExitCode.FAILED, "no member answers, and nothing was changed" + causes());
         }
-        return new ChangeCheck(ring, members, served, terms);
+        return new ChangeCheck(ring, members, served, stalled, terms);
     }
 
     /** Returns the ring that begins a change; a usage error if the change is not allowed. */
@@ -255,9 +258,13 @@ final class ChangeDriver {
         ring.nodes().forEach(node -> all.put(node.name(), node));
         final Map<String, RingState> served = new LinkedHashMap<>();
         missing.clear();
+        stalled.clear();
         finder.apply(all.values()).forEach((name, answer) -> {
             if (answer instanceof MemberAnswer.Found found) {
                 served.put(name, found.ring());
+                if (found.calls().isStalled()) {
+                    stalled.add(name);
+                }
             } else if (answer instanceof MemberAnswer.Missing cause) {
                 missing.put(name, cause);
             }

@@ -29,6 +29,12 @@ public final class PlacementWarnings {
         if (tolerance.hasZones() && !tolerance.survivesAZone()) {
             warn(spec, tolerance.zoneText());
         }
+        if (!tolerance.zonesSpeltAlike().isEmpty()) {
+            warn(
+                    spec,
+                    "the zones " + String.join(", ", tolerance.zonesSpeltAlike())
+                            + " differ only by case, and count as different ones: if that is a slip, correct it by 'rezone'");
+        }
     }
 
     /** Warns if a change gives up the tolerance of a failure. */

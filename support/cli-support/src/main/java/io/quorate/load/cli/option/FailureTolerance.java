@@ -57,7 +57,46 @@ public final class FailureTolerance {
         if ((from.survivesAZone() || to.hasZones()) && !to.survivesAZone()) {
             warnings.add("after this change, " + to.zoneText());
         }
+        final List<String> known = zonesOf(before);
+        if (!known.isEmpty()) {
+            zonesOf(after).stream()
+                    .filter(zone -> !known.contains(zone))
+                    .forEach(
+                            zone -> warnings.add(
+                                    "the zone " + zone + " is new, beside " + String.join(", ", known)
+                                            + ". If it is one of these, keys get two replicas in that zone: correct it, if need be by 'rezone'"));
+        }
         return warnings;
+    }
+
+    private static List<String> zonesOf(final List<NodeDescriptor> members) {
+        return members.stream()
+                .map(NodeDescriptor::zone)
+                .filter(zone -> !zone.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** {@return the zones whose names differ from another's only by case} */
+    public List<String> zonesSpeltAlike() {
+        final List<String> zones = zonesOf(ring.nodes());
+        return zones.stream()
+                .filter(zone -> zones.stream().filter(zone::equalsIgnoreCase).count() > 1)
+                .toList();
+    }
+
+    /** {@return whether each key of this member has a majority among its other replicas that are not absent} */
+    public boolean survivesWithout(final String member) {
+        return IntStream.range(0, ring.tokenCount()).allMatch(slot -> {
+            final List<String> names =
+                    replicasOf(slot).map(NodeDescriptor::name).toList();
+            return !names.contains(member)
+                    || names.stream()
+                                    .filter(name -> !name.equals(member) && !absent.contains(name))
+                                    .count()
+                            >= majority;
+        });
     }
 
     /** {@return whether any member has a zone} */

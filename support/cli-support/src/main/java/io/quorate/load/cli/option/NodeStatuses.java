@@ -67,9 +67,13 @@ public final class NodeStatuses {
 
     /** {@return whether all members of a known ring can be used, and vote, whatever this machine's clock says} */
     public static boolean areHealthy(final QuorateClient client) {
+        return isRingHealthy(client) && TargetCluster.membersOf(client).stream().allMatch(NodeStatuses::isUsable);
+    }
+
+    /** {@return whether the client can trust its ring, whatever this machine's clock says} */
+    public static boolean isRingHealthy(final QuorateClient client) {
         final RingHealth ring = client.ringHealth();
-        return (ring.healthy() || String.valueOf(ring.problem()).startsWith(ClockHealth.OWN_CLOCK))
-                && TargetCluster.membersOf(client).stream().allMatch(NodeStatuses::isUsable);
+        return ring.healthy() || String.valueOf(ring.problem()).startsWith(ClockHealth.OWN_CLOCK);
     }
 
     /** {@return whether it has proved to be a member, and votes} */
