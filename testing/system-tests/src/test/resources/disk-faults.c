@@ -6,6 +6,7 @@
  *                        zeros ahead of its writer: its synced size is where the writer was.
  *   DISK_FAULTS_SYNC     fails the n-th sync of a log, and all later ones succeed again, as the kernel does it
  *   DISK_FAULTS_FULL     while a file of this name exists, no store file can grow
+ *   DISK_FAULTS_HANG     while a file of this name exists, no sync returns
  *   DISK_FAULTS_FREEZE   who tries to open a file of this name, which does not exist, makes all others wait who would change anything on the disk,
  *                        until it tries the same again: so the disk can be copied as it is at one instant
  */
@@ -29,6 +30,7 @@ static int (*real_openat)(int, const char *, int, ...);
 static int journal = -1;
 static long failing_sync;
 static const char *full;
+static const char *hang;
 static const char *freeze;
 static pthread_rwlock_t disk = PTHREAD_RWLOCK_WRITER_NONRECURSIVE_INITIALIZER_NP;
 static _Thread_local int is_freezer;
@@ -59,6 +61,7 @@ __attribute__((constructor)) static void start(void) {
     const char *sync = getenv("DISK_FAULTS_SYNC");
     failing_sync = sync ? atol(sync) : 0;
     full = getenv("DISK_FAULTS_FULL");
+    hang = getenv("DISK_FAULTS_HANG");
     freeze = getenv("DISK_FAULTS_FREEZE");
 }
 
@@ -86,6 +89,7 @@ static int is_store(int fd, int log_only) {
 
 static int synced(int fd, int (*real)(int)) {
     struct stat before;
+    while (hang && access(hang, F_OK) == 0) usleep(50000);
     if (failing_sync && is_store(fd, 1) && atomic_fetch_add(&syncs, 1) + 1 == failing_sync) {
         errno = EIO;
         return -1;

@@ -8,14 +8,17 @@ import io.quorate.load.cli.option.FailureTolerance;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.load.cli.option.TransportKind;
+import io.quorate.node.StoreCondition;
 import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.NodeCommits;
 import io.quorate.transport.grpc.NodeReport;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,11 +76,73 @@ record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<S
         return node.space() == null ? redisSpace.get(node.name()) : node.space();
     }
 
+    /** Null if the member does not tell. */
+    @Nullable
+    StoreCondition conditionOf(final NodeStatus node) {
+        return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).condition();
+    }
+
+    /** A member that does not tell has no known fault. */
+    StoreCondition knownFaultsOf(final NodeStatus node) {
+        return Objects.requireNonNullElse(conditionOf(node), StoreCondition.SOUND);
+    }
+
+    /** Whether a member has a vote, but still refuses or loses writes. */
+    boolean hasFailingVoter() {
+        return hasClockProblem() || !stalled().isEmpty();
+    }
+
+    List<String> stalled() {
+        return nodes.stream()
+                .filter(node -> knownFaultsOf(node).isStalled())
+                .map(NodeStatus::name)
+                .toList();
+    }
+
+    StopVerdict stopVerdictOf(final QuorateClient client) {
+        final RingSnapshot ring = TargetCluster.of(client).ring();
+        if (IntStream.range(0, ring.tokenCount()).anyMatch(slot -> ring.formerReplicas(slot) != 0)) {
+            return StopVerdict.never("the members are changing");
+        }
+        if (!NodeStatuses.isRingHealthy(client)) {
+            return StopVerdict.never("the ring has a problem");
+        }
+        final Map<String, String> faults = new LinkedHashMap<>();
+        for (final NodeStatus node : nodes) {
+            final String fault = ring.indexOf(node.name()) < 0 ? null : faultOf(node);
+            if (fault != null) {
+                faults.put(node.name(), fault);
+            }
+        }
+        return StopVerdict.of(ring, faults);
+    }
+
+    /** Why a quorum cannot count on a member for all keys and calls; null if it can. */
+    private @Nullable String faultOf(final NodeStatus node) {
+        if (!node.connected() || node.lastProblem() != null) {
+            return "is absent";
+        }
+        if (knownFaultsOf(node).isStalled()) {
+            return "is stalled";
+        }
+        if (node.noVote() != null) {
+            return "has no vote";
+        }
+        if (knownFaultsOf(node).isDamaged()) {
+            return "is damaged";
+        }
+        if (clocks().problemOf(node) != null) {
+            return "refuses writes because of a clock";
+        }
+        final NodeSpace space = spaceOf(node);
+        return space != null && space.isFull() ? "is full" : null;
+    }
+
     ClockCheck clocks() {
         return new ClockCheck(nodes, reports);
     }
 
-    boolean hasClockProblem() {
+    private boolean hasClockProblem() {
         return nodes.stream().map(clocks()::problemOf).anyMatch(Objects::nonNull);
     }
 }

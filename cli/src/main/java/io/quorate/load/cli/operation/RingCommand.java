@@ -19,6 +19,7 @@ import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.option.TransportKind;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.StoreCondition;
 import io.quorate.ring.RingSnapshot;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -55,6 +56,9 @@ import picocli.CommandLine.Spec;
             "Further lines show each node's release, and the commit that it was built from. Both are unknown for a node"
                     + " that is down, or runs release 3 or an older one. A node inside an application has no commit.",
             "",
+            "The lines 'stalled' and 'damaged' name a node whose disk hangs or has a fault, and what to do. The line 'stop' tells"
+                    + " whether every key keeps a majority of sound replicas if you stop one node now, and if not, why.",
+            "",
             "If members have zones, the last lines show them, and whether every key keeps a majority of its replicas when one zone fails."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -80,7 +84,7 @@ public final class RingCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             converter = Durations.class,
             description =
-                    "Wait up to this long for all members to be up, have a vote, and refuse no writes because of a clock; exit with 1 if that does not happen.")
+                    "Wait up to this long for all members to be up, have a vote, not be stalled, and refuse no writes because of a clock; exit with 1 if that does not happen.")
     private @Nullable Duration waitHealthy;
 
     @Option(names = "--json", description = "Print the same as one line of JSON.")
@@ -114,7 +118,7 @@ public final class RingCommand implements Callable<Integer> {
                 return LOOK_AGAIN;
             }
             final MemberView members = MemberView.of(client, reach);
-            if (mustBeHealthy && members.hasClockProblem() && !isLast) {
+            if (mustBeHealthy && members.hasFailingVoter() && !isLast) {
                 return LOOK_AGAIN;
             }
             final PrintWriter out = spec.commandLine().getOut();
@@ -124,13 +128,10 @@ public final class RingCommand implements Callable<Integer> {
                 print(out, client, members, bytes);
             }
             out.flush();
-            if (mustBeHealthy && (!healthy || members.hasClockProblem())) {
+            if (mustBeHealthy && (!healthy || members.hasFailingVoter())) {
                 spec.commandLine()
                         .getErr()
-                        .println("quorate: --wait-healthy timed out: "
-                                + (healthy
-                                        ? "a clock makes a member refuse writes"
-                                        : "not all members are up and have a vote, or the ring has a problem"));
+                        .println("quorate: --wait-healthy timed out: " + whyUnhealthy(healthy, members));
                 return ExitCode.FAILED;
             }
             return ExitCode.OK;
@@ -140,6 +141,15 @@ public final class RingCommand implements Callable<Integer> {
             }
             return LOOK_AGAIN;
         }
+    }
+
+    private static String whyUnhealthy(final boolean haveAllVotes, final MemberView members) {
+        if (!haveAllVotes) {
+            return "not all members are up and have a vote, or the ring has a problem";
+        }
+        return members.stalled().isEmpty()
+                ? "a clock makes a member refuse writes"
+                : "a member is stalled: " + String.join(", ", members.stalled());
     }
 
     private void print(
@@ -167,6 +177,9 @@ public final class RingCommand implements Callable<Integer> {
         if (reach.transportKind() != TransportKind.REDIS) {
             printBuilds(out, members);
         }
+        printConditions(out, members);
+        out.println("stop     " + members.stopVerdictOf(client).text());
+        // The manual tells operators to look for the zones in the last line.
         printZones(out, members, TargetCluster.of(client).ring());
         members.leftOutOf(client)
                 .forEach(node -> out.println("address  " + node.name() + "  leads to no node"
@@ -176,6 +189,18 @@ public final class RingCommand implements Callable<Integer> {
                 .part(RingManager.class)
                 .limiterWarnings()
                 .forEach((name, warning) -> out.println("limits   " + name + "  " + warning));
+    }
+
+    private static void printConditions(final PrintWriter out, final MemberView members) {
+        for (final NodeStatus node : members.nodes()) {
+            final StoreCondition faults = members.knownFaultsOf(node);
+            if (faults.isStalled()) {
+                out.println("stalled  " + node.name() + "  " + faults.stall());
+            }
+            if (faults.isDamaged()) {
+                out.println("damaged  " + node.name() + "  " + faults.damage());
+            }
+        }
     }
 
     private static void printZones(final PrintWriter out, final MemberView members, final RingSnapshot ring) {

@@ -11,6 +11,7 @@ import io.quorate.load.cli.data.ItemJson;
 import io.quorate.load.cli.option.FailureTolerance;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.TargetCluster;
+import io.quorate.node.StoreCondition;
 import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.grpc.NodeCommits.Build;
@@ -25,18 +26,21 @@ final class RingJson {
         final RingHealth health = client.ringHealth();
         final JsonObject ring = new JsonObject();
         ring.addProperty("epoch", health.epoch());
-        ring.addProperty("healthy", NodeStatuses.areHealthy(client) && !view.hasClockProblem());
+        ring.addProperty("healthy", NodeStatuses.areHealthy(client) && !view.hasFailingVoter());
         ring.addProperty("problem", health.problem());
         ring.addProperty("warning", health.warning());
         final JsonArray members = new JsonArray();
         final RingSnapshot placement = TargetCluster.of(client).ring();
-        view.nodes().forEach(node -> members.add(memberOf(node, view, placement)));
+        final StopVerdict stop = view.stopVerdictOf(client);
+        view.nodes().forEach(node -> members.add(memberOf(node, view, placement, stop)));
         ring.add("members", members);
         final JsonArray unreached = new JsonArray();
-        view.leftOutOf(client).forEach(node -> unreached.add(memberOf(node, view, placement)));
+        view.leftOutOf(client).forEach(node -> unreached.add(memberOf(node, view, placement, stop)));
         ring.add("unreachedAddresses", unreached);
         final FailureTolerance tolerance = view.toleranceOf(placement);
         ring.addProperty("survivesZoneLoss", tolerance.hasZones() ? tolerance.survivesAZone() : null);
+        ring.addProperty("mayStopNode", stop.allowsAny());
+        ring.addProperty("stopBlockedBy", stop.reason());
         if (key != null) {
             final Explanation placed = client.explain(key);
             final JsonArray replicas = new JsonArray();
@@ -49,7 +53,8 @@ final class RingJson {
         return ring;
     }
 
-    private static JsonObject memberOf(final NodeStatus node, final MemberView view, final RingSnapshot placement) {
+    private static JsonObject memberOf(
+            final NodeStatus node, final MemberView view, final RingSnapshot placement, final StopVerdict stop) {
         final Build build = view.buildOf(node);
         final JsonObject member = new JsonObject();
         member.addProperty("name", node.name());
@@ -71,6 +76,10 @@ final class RingJson {
                 index < 0 || placement.node(index).zone().isEmpty()
                         ? null
                         : placement.node(index).zone());
+        final StoreCondition condition = view.conditionOf(node);
+        member.addProperty("stalled", condition == null ? null : condition.isStalled());
+        member.addProperty("damaged", condition == null ? null : condition.isDamaged());
+        member.addProperty("mayStop", stop.stoppable().contains(node.name()));
         return member;
     }
 

@@ -81,6 +81,11 @@ final class PowerLoss {
         return environment;
     }
 
+    /** Lets all syncs hang for as long as this file exists. */
+    Map<String, String> environmentThatHangsAt(final Path file) {
+        return Map.of("LD_PRELOAD", library.toString(), "DISK_FAULTS_HANG", file.toString());
+    }
+
     void fillDisk() throws IOException {
         Files.createFile(full);
     }

@@ -45,7 +45,7 @@ class CommitIT {
                                         + Commands.ringOptions(address))
                         .out();
                 assertTrue(ring.contains("\nrelease  " + address + "  " + ReleaseNumber.CURRENT + "\n"), ring);
-                assertTrue(ring.endsWith("\ncommit   " + address + "  " + abbreviated + "\n"), ring);
+                assertTrue(ring.contains("\ncommit   " + address + "  " + abbreviated + "\n"), ring);
             }
 
             node.signal("TERM");
