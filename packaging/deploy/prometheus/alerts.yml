@@ -1,4 +1,5 @@
 # Alert rules for Prometheus. The job that scrapes the nodes is called quorate.
+# Job and namespace tell clusters apart, so every sum keeps both: two clusters may have nodes of the same name.
 groups:
   - name: quorate-nodes
     rules:
@@ -9,7 +10,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer"
           description: "Each key has one replica less. If a second node fails, keys on both lose their quorum."
-      # An evicted pod leaves the targets, so these three go by what the other nodes report. Job and namespace tell clusters apart.
+      # An evicted pod leaves the targets, so these three go by what the other nodes report.
       - alert: QuorateNodeMissing
         expr: max by (job, namespace) (quorate_node_ring_members) - count by (job, namespace) (quorate_node_ready) > 0
         for: 5m
@@ -41,15 +42,28 @@ groups:
         annotations:
           summary: "{{ $labels.node }} has not been ready for 15 minutes"
           description: "GET /readyz on the node names the reason."
+      # The node has itself waited for 30 s.
+      - alert: QuorateNodeStalled
+        expr: quorate_node_stalled == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.node }} hangs or has failed"
+          description: "Stop no other node: keys would lose their quorum. Check its disk. 'quorate ring' names the next step: see docs/storage.md."
+      - alert: QuorateNodeDamaged
+        expr: quorate_node_damaged == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.node }} cannot read some of its keys"
+          description: "Once 'quorate ring' says that you may stop it, start it with an empty directory: see docs/storage.md."
       - alert: QuorateRingsDiffer
-        expr: max(quorate_node_ring_epoch) != min(quorate_node_ring_epoch)
+        expr: max by (job, namespace) (quorate_node_ring_epoch) != min by (job, namespace) (quorate_node_ring_epoch)
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "Nodes have served rings of different epochs for 10 minutes"
           description: "Restart the nodes of the lower epoch with the new member list."
       - alert: QuorateNodeFailsRequests
-        expr: sum by (node) (rate(quorate_node_requests_seconds_count{outcome="maybe_applied"}[5m])) > 0
+        expr: sum by (job, namespace, node) (rate(quorate_node_requests_seconds_count{outcome="maybe_applied"}[5m])) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -57,8 +71,8 @@ groups:
           description: "The log of the node has the cause."
       - alert: QuorateNodeOverloaded
         expr: >
-          sum by (node) (rate(quorate_node_requests_seconds_count{outcome="overloaded"}[5m]))
-          / sum by (node) (rate(quorate_node_requests_seconds_count[5m])) > 0.01
+          sum by (job, namespace, node) (rate(quorate_node_requests_seconds_count{outcome="overloaded"}[5m]))
+          / sum by (job, namespace, node) (rate(quorate_node_requests_seconds_count[5m])) > 0.01
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -102,8 +116,8 @@ groups:
       # Writes also count by themselves, or many reads from memory would hide a slow disk.
       - alert: QuorateNodeSlow
         expr: >
-          histogram_quantile(0.99, sum by (node, le) (rate(quorate_node_requests_seconds_bucket{outcome="answered"}[5m]))) > 0.1
-          or histogram_quantile(0.99, sum by (node, le)
+          histogram_quantile(0.99, sum by (job, namespace, node, le) (rate(quorate_node_requests_seconds_bucket{outcome="answered"}[5m]))) > 0.1
+          or histogram_quantile(0.99, sum by (job, namespace, node, le)
           (rate(quorate_node_requests_seconds_bucket{outcome="answered", request=~"store|prepare|queued_prepare|accept"}[5m]))) > 0.1
         for: 10m
         labels: {severity: warning}
@@ -121,15 +135,15 @@ groups:
     rules:
       - alert: QuorateOperationsFail
         expr: >
-          sum by (instance) (rate(quorate_client_failures_total{cause!~"validation|cancelled|closed"}[5m]))
-          / sum by (instance) (rate(quorate_client_operations_total[5m])) > 0.001
+          sum by (job, namespace, instance) (rate(quorate_client_failures_total{cause!~"validation|cancelled|closed"}[5m]))
+          / sum by (job, namespace, instance) (rate(quorate_client_operations_total[5m])) > 0.001
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the operations of {{ $labels.instance }} fail"
           description: "quorate_client_failures_total tells the causes apart."
       - alert: QuorateClusterOverloaded
-        expr: sum by (instance) (rate(quorate_client_not_sent_total[2m])) > 0
+        expr: sum by (job, namespace, instance) (rate(quorate_client_not_sent_total[2m])) > 0
         for: 3m
         labels: {severity: warning}
         annotations:
@@ -143,7 +157,7 @@ groups:
           summary: "{{ $labels.instance }} cannot trust its view of the ring"
           description: "No node has confirmed it recently, or a node contradicts it: see ringHealth() and the log of the client."
       - alert: QuorateRepairsDropped
-        expr: sum by (instance) (rate(quorate_client_repairs_dropped_total[15m])) > 0 unless max by (instance) (quorate_client_node_sick) > 0
+        expr: sum by (job, namespace, instance) (rate(quorate_client_repairs_dropped_total[15m])) > 0 unless max by (job, namespace, instance) (quorate_client_node_sick) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
