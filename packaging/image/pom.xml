@@ -113,6 +113,8 @@
             <workingDirectory>/tmp</workingDirectory>
             <environment>
               <LC_ALL>C.UTF-8</LC_ALL>
+              <!-- As the launcher sets it for a node. -->
+              <MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX>
             </environment>
             <entrypoint>
               <arg>/opt/java/bin/java</arg>

@@ -386,6 +386,25 @@ class LauncherTest {
         assertTrue(ended.out.endsWith("quorate.jar run\n") && !ended.out.contains("Archive"), ended.out);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "node, OTHER, 1, 2",
+        "node, MALLOC_ARENA_MAX, 9, 9",
+        "node, GLIBC_TUNABLES, glibc.malloc.arena_max=9, ''",
+        "run, OTHER, 1, ''"
+    })
+    void shouldBoundTheArenasWhenItStartsANodeWhoseOperatorHasNot(
+            final String command, final String name, final String value, final String expected) throws Exception {
+        beBuilt(root);
+        final Path jdk = archivingJdk("jdk");
+        executable(jdk.resolve("bin/java"), "#!/bin/sh\necho \"$MALLOC_ARENA_MAX\"\n");
+        final ProcessBuilder launcher = builder(root.resolve("quorate"), jdk, command, "--help");
+        launcher.environment().keySet().removeAll(List.of("MALLOC_ARENA_MAX", "GLIBC_TUNABLES"));
+        launcher.environment().put(name, value);
+
+        assertEquals(expected, end(launcher.start()).out.strip());
+    }
+
     /** A JDK that prints its arguments, or makes the archive that it is asked for. */
     private Path archivingJdk(final String name) throws IOException {
         final Path home = Files.createDirectories(temp.resolve(name));
