@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.engine.NodeStatus;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.system.NodeProcesses;
@@ -129,7 +130,9 @@ final class StalledDiskIT {
                 Files.delete(hangOf(2));
                 nodes.restart(2);
                 awaitHealthy(nodes, "120s").expect(0, "\nstop     yes: ");
-
+            }
+            try (QuorateClient client = nodes.client().connect()) {
+                Poll.until("all are connected", () -> client.nodes().stream().allMatch(NodeStatus::connected));
                 nodes.kill(0);
                 assertEquals("value", client.get("missed").text());
             }
