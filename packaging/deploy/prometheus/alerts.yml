@@ -54,7 +54,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.node }} cannot read some of its keys"
-          description: "Once 'quorate ring' says that you may stop it, start it with an empty directory: see docs/storage.md."
+          description: "Stop no other node. 'quorate ring' names the next step: see docs/storage.md."
       - alert: QuorateRingsDiffer
         expr: max by (job, namespace) (quorate_node_ring_epoch) != min by (job, namespace) (quorate_node_ring_epoch)
         for: 10m

@@ -53,7 +53,7 @@ final class Committer implements Runnable {
     private final boolean syncs;
     private final Damages damages;
     private final FolderWatch watch;
-    private final StallWatch stalls;
+    private final DiskWatch stalls;
     private final DamageMark mark;
     private final StoreIdentity identity;
     private final Consumer<String> onFailure;
@@ -99,7 +99,7 @@ final class Committer implements Runnable {
             final StoreSummary stored,
             final Damages damages,
             final FolderWatch watch,
-            final StallWatch stalls,
+            final DiskWatch stalls,
             final DamageMark mark,
             final StoreIdentity identity,
             final Consumer<String> onFailure,

@@ -14,11 +14,21 @@ import org.slf4j.LoggerFactory;
 final class Damages {
     private static final Logger LOG = LoggerFactory.getLogger(Damages.class);
 
+    private static final String DAMAGE =
+            "some of its keys cannot be read. Once 'quorate ring' lets you stop this node, start it with an empty"
+                    + " directory, and it gets its keys from the other replicas: see docs/storage.md";
+
+    /** The fault may have passed, as after a short outage of a network volume. A start reads all keys, and so tells. */
+    private static final String FAILED_READ =
+            "its disk has failed a read. Check the disk, and restart this node. If it reports that once more, replace"
+                    + " the disk: see docs/storage.md";
+
     private final Database database;
     private final DamageMark mark;
     private final AtomicLong count = new AtomicLong();
     private volatile @Nullable Throwable damagedBlock;
     private volatile boolean hasDamagedRecord;
+    private volatile boolean hasFailedRead;
     private volatile boolean isContained;
 
     Damages(final Database database, final DamageMark mark) {
@@ -47,8 +57,12 @@ final class Damages {
     void note(final @Nullable Throwable problem) {
         if (problem != null && DamageMark.isDamage(problem)) {
             damagedBlock = problem;
-        } else if (problem instanceof DamagedRecordException || isUnreadable(problem)) {
+        } else if (problem instanceof DamagedRecordException && !hasDamagedRecord) {
             hasDamagedRecord = true;
+            LOG.error("the store is damaged: {}", DAMAGE);
+        } else if (isUnreadable(problem) && !hasFailedRead) {
+            hasFailedRead = true;
+            LOG.error("the store may be damaged: {}", FAILED_READ);
         }
     }
 
@@ -61,9 +75,10 @@ final class Damages {
     /** What is damaged, and what to do; null if no damage is known. Does not wait for the disk. */
     @Nullable
     String damage() {
-        return isContained || hasDamagedBlock() || hasDamagedRecord
-                ? "some of its keys cannot be read: while the others are healthy, " + DamageMark.CURE
-                : null;
+        if (isContained || hasDamagedBlock() || hasDamagedRecord) {
+            return DAMAGE;
+        }
+        return hasFailedRead ? FAILED_READ : null;
     }
 
     /** Whether a compaction would meet damage, as far as anybody has seen. */

@@ -54,7 +54,7 @@ final class RocksEngine implements StorageEngine {
     private final FolderWatch watch;
     private final ThreadPoolExecutor diskReaders;
     private final ScheduledExecutorService keeper;
-    private final StallWatch stalls = new StallWatch();
+    private final DiskWatch stalls = new DiskWatch();
     private final ScheduledExecutorService stallTimer =
             Executors.newSingleThreadScheduledExecutor(threads("quorate-stall-watch"));
     private final TreeBuilder treeBuilder;
@@ -84,7 +84,7 @@ final class RocksEngine implements StorageEngine {
         this.users = new Users(this::closeNatives);
         this.damages = new Damages(database, folder.damageMark());
         this.watch = new FolderWatch(folder.path(), folder.database());
-        folder.identity().guardBy(watch);
+        folder.identity().guardBy(watch, stalls.facts);
         this.diskReaders = new ThreadPoolExecutor(
                 DISK_READERS,
                 DISK_READERS,
@@ -122,7 +122,7 @@ final class RocksEngine implements StorageEngine {
             final long everyNs = options.sync().intervalNs();
             keeper.scheduleWithFixedDelay(this::syncNow, everyNs, everyNs, TimeUnit.NANOSECONDS);
         }
-        stallTimer.scheduleWithFixedDelay(stalls::tick, StallWatch.TICK_MS, StallWatch.TICK_MS, TimeUnit.MILLISECONDS);
+        stallTimer.scheduleWithFixedDelay(stalls::tick, DiskWatch.TICK_MS, DiskWatch.TICK_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(this::lookAfterFolder, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(
                 () -> copyAsRequested(env), COPY_REQUESTS_MS, COPY_REQUESTS_MS, TimeUnit.MILLISECONDS);

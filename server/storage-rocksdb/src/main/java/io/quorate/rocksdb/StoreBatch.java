@@ -25,6 +25,8 @@ final class StoreBatch {
     private static final int FIRST_BYTES = 1 << 18;
     private static final int KEPT_BYTES = 1 << 23;
 
+    private static final int COMMITS_AFTER_SHORTAGE = 1_000;
+
     private static final int PLACE_AT = 0;
     private static final int PLACE_LENGTH = 1;
     private static final int RECORD_AT = 2;
@@ -32,11 +34,14 @@ final class StoreBatch {
     private static final int REQUEST_FLAGS = 4;
     private static final int FIELDS = 5;
 
+    private final long maxBytes;
     private final IntFunction<ByteBuffer> allocator;
     private final StoredRecord sealer = new StoredRecord();
     private int[] fields = new int[1 << 8];
     private @Nullable NodeReply[] replies = new NodeReply[1 << 6];
-    private long maxBytes;
+    /** For so many more commits, the buffer does not try to grow. */
+    private int commitsWithoutGrowth;
+
     private int count;
     private ByteBuffer bytes;
     private ByteBuffer places;
@@ -67,7 +72,10 @@ final class StoreBatch {
         final int keyLength = request.keyLength();
         final int valueLength = request.valueLength();
         final long size = (long) Long.BYTES + keyLength + StoredRecord.HEADER_BYTES + valueLength;
-        if (count == MAX_STORES || (count > 0 && used + size > maxBytes)) {
+        if (count == MAX_STORES
+                || (count > 0
+                        && used + size
+                                > (commitsWithoutGrowth > 0 ? Math.min(maxBytes, bytes.capacity()) : maxBytes))) {
             return false;
         }
         try {
@@ -78,10 +86,10 @@ final class StoreBatch {
             }
             // The JVM's limit on direct memory is lower than this store expects. Each further try would take it half a
             // second.
-            maxBytes = bytes.capacity();
+            commitsWithoutGrowth = COMMITS_AFTER_SHORTAGE;
             LOG.warn(
                     "at most {} bytes of writes can wait for the disk: raise -XX:MaxDirectMemorySize for more",
-                    maxBytes);
+                    bytes.capacity());
             return false;
         }
         if (count == replies.length) {
@@ -253,6 +261,7 @@ final class StoreBatch {
         count = 0;
         used = 0;
         copied = 0;
+        commitsWithoutGrowth = Math.max(0, commitsWithoutGrowth - 1);
         // Only a garbage collection frees a direct buffer. So one of the usual size stays, or those that it drops would
         // pile up.
         if (bytes.capacity() > Math.max(KEPT_BYTES, maxBytes)) {

@@ -60,6 +60,7 @@ final class StoreIdentity implements StoreFacts {
     private final @Nullable UUID store;
     private final Map<String, String> lines;
     private @Nullable FolderWatch watch;
+    private DiskWork writes = new DiskWork("an unwatched write");
     private boolean hasUnreadNames;
 
     private StoreIdentity(final Path folder, final Map<String, String> lines) {
@@ -175,8 +176,9 @@ final class StoreIdentity implements StoreFacts {
     }
 
     /** From now on, writes nothing once the folder is another one: a backup that was put in its place would pass for this store. */
-    synchronized void guardBy(final FolderWatch newWatch) {
+    synchronized void guardBy(final FolderWatch newWatch, final DiskWork watchedWrites) {
         watch = newWatch;
+        writes = watchedWrites;
     }
 
     /** Whether no node was ever started here, so that nothing can be lost. */
@@ -260,8 +262,17 @@ final class StoreIdentity implements StoreFacts {
         }
     }
 
-    /** Writes a new file, syncs it, puts it in place of the old one, and syncs the folder. After a crash there is the one or the other. */
     private synchronized void write() throws IOException {
+        writes.begin();
+        try {
+            replaceFile();
+        } finally {
+            writes.end();
+        }
+    }
+
+    /** Writes a new file, syncs it, puts it in place of the old one, and syncs the folder. After a crash there is the one or the other. */
+    private void replaceFile() throws IOException {
         final String lost = watch == null ? null : watch.problem();
         if (lost != null) {
             throw new IOException(lost);

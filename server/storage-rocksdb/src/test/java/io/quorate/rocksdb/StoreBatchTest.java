@@ -37,9 +37,10 @@ class StoreBatchTest {
     }
 
     @Test
-    void shouldRefuseFurtherStoresWhenItsBufferCannotGrow() {
+    void shouldRefuseFurtherStoresForAWhileWhenItsBufferCannotGrow() {
+        final AtomicBoolean isMemoryShort = new AtomicBoolean(true);
         final StoreBatch batch = new StoreBatch(32 << 20, size -> {
-            if (size > 1 << 20) {
+            if (size > 1 << 20 && isMemoryShort.get()) {
                 throw new OutOfMemoryError("no direct memory");
             }
             return ByteBuffer.allocateDirect(size);
@@ -47,8 +48,12 @@ class StoreBatchTest {
 
         assertTrue(add(batch, 600_000));
         assertFalse(add(batch, 600_000));
-        batch.clear();
-        assertTrue(add(batch, 600_000));
+
+        isMemoryShort.set(false);
+        for (int commit = 0; commit < 1_000; commit++) {
+            batch.clear();
+        }
+        assertTrue(add(batch, 600_000) && add(batch, 600_000));
     }
 
     @Test

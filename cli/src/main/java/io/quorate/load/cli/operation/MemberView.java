@@ -9,6 +9,7 @@ import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.load.cli.option.TransportKind;
 import io.quorate.node.StoreCondition;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.grpc.GrpcTransport;
@@ -36,8 +37,15 @@ record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<S
             return new MemberView(nodes, Map.of(), reach.redisServers().usage(NodeStatuses.reachable(nodes)));
         }
         try (GrpcTransport transport = reach.grpcTransport()) {
-            return new MemberView(
-                    nodes, NodeReport.ask(transport, NodeStatuses.reachable(nodes), reach.dialTimeout()), Map.of());
+            final List<NodeDescriptor> asked = NodeStatuses.reachable(nodes);
+            final Map<String, NodeReport> reports =
+                    new LinkedHashMap<>(NodeReport.ask(transport, asked, reach.dialTimeout()));
+            // One lost answer must not let a stalled member pass.
+            final List<NodeDescriptor> silent = asked.stream()
+                    .filter(node -> NodeReport.UNKNOWN.equals(reports.get(node.name())))
+                    .toList();
+            reports.putAll(NodeReport.ask(transport, silent, reach.dialTimeout()));
+            return new MemberView(nodes, reports, Map.of());
         }
     }
 
@@ -127,6 +135,9 @@ record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<S
         }
         if (node.noVote() != null) {
             return "has no vote";
+        }
+        if (NodeReport.UNKNOWN.equals(reports.get(node.name()))) {
+            return "does not tell its condition";
         }
         if (knownFaultsOf(node).isDamaged()) {
             return "is damaged";

@@ -1,6 +1,7 @@
 package io.quorate.load.cli.operation;
 
 import io.quorate.load.cli.option.FailureTolerance;
+import io.quorate.load.cli.option.Numbers;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
 import java.util.List;
@@ -27,7 +28,7 @@ record StopVerdict(List<String> stoppable, @Nullable String reason) {
             return new StopVerdict(stoppable, null);
         }
         final String cause = faults.isEmpty()
-                ? "a quorum needs all replicas of a key"
+                ? "each has only " + Numbers.counted(ring.replicaCount(), "replica")
                 : faults.entrySet().stream()
                         .map(fault -> fault.getKey() + " " + fault.getValue())
                         .collect(Collectors.joining(", "));

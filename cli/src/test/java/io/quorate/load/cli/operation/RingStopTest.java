@@ -104,7 +104,8 @@ final class RingStopTest {
     void shouldAllowNoStopWhenAQuorumNeedsEveryReplica() {
         for (final RingSnapshot ring : List.of(ringOf(1, 1), ringOf(3, 2), ringOf(2, 3))) {
             assertEquals(
-                    "no: keys would lose their quorum, since a quorum needs all replicas of a key",
+                    "no: keys would lose their quorum, since each has only "
+                            + (ring.replicaCount() == 1 ? "1 replica" : "2 replicas"),
                     StopVerdict.of(ring, Map.of()).text());
         }
     }

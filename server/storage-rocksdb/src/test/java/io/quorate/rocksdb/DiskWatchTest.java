@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class StallWatchTest {
-    private final StallWatch watch = new StallWatch();
+final class DiskWatchTest {
+    private final DiskWatch watch = new DiskWatch();
 
     private void tick(final int seconds) {
         for (int second = 0; second < seconds; second++) {
@@ -18,7 +18,7 @@ final class StallWatchTest {
 
     @Test
     void shouldReportAStallUntilItsEndWhenWorkHasRunForThirtySeconds() {
-        for (final DiskWork work : List.of(watch.writes, watch.syncs, watch.reads)) {
+        for (final DiskWork work : List.of(watch.writes, watch.syncs, watch.reads, watch.facts)) {
             work.begin();
             tick(30);
             assertNull(watch.stall());

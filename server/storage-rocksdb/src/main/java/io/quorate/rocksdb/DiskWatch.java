@@ -10,10 +10,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Threads.</b> Thread-safe, but only one thread ticks.
  */
-final class StallWatch {
+final class DiskWatch {
     static final long TICK_MS = 1_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(StallWatch.class);
+    private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
     /** A restart would hang on the same disk, so it is no part of the advice. */
     private static final String CURE =
@@ -26,7 +26,10 @@ final class StallWatch {
     final DiskWork syncs = new DiskWork("a sync");
     final DiskWork reads = new DiskWork("a read");
 
-    private final List<DiskWork> all = List.of(writes, syncs, reads);
+    /** A quiet node writes only these: when the ring changes, or a peer starts. */
+    final DiskWork facts = new DiskWork("a write of " + StoreIdentity.FILE);
+
+    private final List<DiskWork> all = List.of(writes, syncs, reads, facts);
     private boolean isLogged;
 
     /** Comes {@link #TICK_MS} after the end of the last one. */
