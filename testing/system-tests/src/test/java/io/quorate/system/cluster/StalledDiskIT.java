@@ -15,14 +15,17 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The syncs of real nodes hang, while the quorum hides that from clients. */
+/** The disks of real nodes hang or rot, while the quorum hides that from clients. */
 @Tag("slow")
 @Timeout(600)
 final class StalledDiskIT {
@@ -136,6 +139,41 @@ final class StalledDiskIT {
                 nodes.kill(0);
                 assertEquals("value", client.get("missed").text());
             }
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void shouldKeepAllKeysWhenTheOperatorEmptiesADamagedNode() throws Exception {
+        final List<String> keys =
+                IntStream.range(0, 200).mapToObj(number -> "key" + number).toList();
+        try (NodeProcesses nodes = start("always")) {
+            try (QuorateClient client = connect(nodes.url())) {
+                keys.forEach(key -> client.put(key, key.repeat(100)));
+            }
+            nodes.stop(2);
+            damageLargestFileOf(nodes.data(2));
+            nodes.restart(2);
+            Poll.until("the damage is found", () -> nodes.node(2).metric("quorate_node_damaged") == 1);
+            awaitHealthy(nodes, "60s").expect(0, "\ndamaged  .*you may stop only " + nodes.address(2));
+
+            nodes.stop(2);
+            Files.move(nodes.data(2), temp.resolve("aside"));
+            nodes.restart(2);
+
+            awaitHealthy(nodes, "120s").expect(0, "\nstop     yes: ");
+            assertEquals(keys.size(), nodes.node(2).metric("quorate_node_keys"));
+        }
+    }
+
+    private static void damageLargestFileOf(final Path data) throws IOException {
+        try (Stream<Path> files = Files.list(data.resolve("db"))) {
+            final Path largest = files.filter(file -> file.toString().endsWith(".sst"))
+                    .max(Comparator.comparingLong(file -> file.toFile().length()))
+                    .orElseThrow();
+            final byte[] bytes = Files.readAllBytes(largest);
+            bytes[bytes.length / 4] ^= 1;
+            Files.write(largest, bytes);
         }
     }
 
