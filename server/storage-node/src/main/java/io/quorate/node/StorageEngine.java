@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.ring.StoreCondition;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;

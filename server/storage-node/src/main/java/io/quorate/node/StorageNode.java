@@ -10,6 +10,7 @@ import io.quorate.ring.NodeFeature;
 import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
+import io.quorate.ring.StoreCondition;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;

@@ -3,8 +3,8 @@ package io.quorate.testkit;
 import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageEngine;
-import io.quorate.node.StoreCondition;
 import io.quorate.node.StoreFacts;
+import io.quorate.ring.StoreCondition;
 import io.quorate.transport.ReplicaRequest;
 import org.jspecify.annotations.Nullable;
 

@@ -2,13 +2,13 @@ package io.quorate.transport.grpc;
 
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
-import io.quorate.node.StoreCondition;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
+import io.quorate.ring.StoreCondition;
 import io.quorate.transport.grpc.internal.wire.ConditionMessages;
 import io.quorate.transport.grpc.internal.wire.RingMessages;
 import java.io.IOException;

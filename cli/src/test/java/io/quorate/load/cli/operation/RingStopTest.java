@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.TestNodes;
-import io.quorate.node.StoreCondition;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.StoreCondition;
 import io.quorate.testkit.ForwardingEngine;
 import java.io.IOException;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.transport.grpc.internal.wire;
 
 import io.quorate.internal.net.PeerText;
-import io.quorate.node.StoreCondition;
 import io.quorate.proto.kvstore.RingStateResponse;
+import io.quorate.ring.StoreCondition;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.quorate.node;
+package io.quorate.ring;
 
 import org.jspecify.annotations.Nullable;
 
