@@ -33,7 +33,7 @@ record Disturbance(
     private static final int MEASURED_TIMEOUTS = 5;
     private static final int FEWEST_MEASURED_CALLS = 400;
 
-    private static final double MOST_FAILURES = 0.01;
+    static final double MOST_FAILURES = 0.01;
 
     /** It bounds the time that a seed takes to run. */
     private static final double MOST_BYTES_PER_TIMEOUT = 4e6;

@@ -49,7 +49,9 @@ final class NarrowLinksTest {
     @ParameterizedTest
     @ValueSource(longs = {10_173, 40_196, 40_257, 40_277, 40_334, 40_371})
     void shouldRecoverWhenADisturbanceLeavesItsTracesInADistantClient(final long seed) {
-        assertRecovers(Disturbance.draw(seed));
+        final Disturbance.Failures failures = Disturbance.draw(seed).run(true);
+
+        assertTrue(failures.share() < Disturbance.MOST_FAILURES, failures + ", with seed " + seed);
     }
 
     @ParameterizedTest
