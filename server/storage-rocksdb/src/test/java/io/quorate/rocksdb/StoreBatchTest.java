@@ -53,7 +53,8 @@ class StoreBatchTest {
         for (int commit = 0; commit < 1_000; commit++) {
             batch.clear();
         }
-        assertTrue(add(batch, 600_000) && add(batch, 600_000));
+        assertTrue(add(batch, 600_000));
+        assertTrue(add(batch, 600_001));
     }
 
     @Test
