@@ -51,6 +51,8 @@ tests:
       - {series: 'quorate_node_stalled{job="quorate", namespace="sick", node="b"}', values: "0x5 1 0x24"}
       - {series: 'quorate_node_damaged{job="quorate", namespace="sick", node="a"}', values: "0x30"}
       - {series: 'quorate_node_damaged{job="quorate", namespace="sick", node="b"}', values: "1x30"}
+      - {series: 'quorate_node_behind{job="quorate", namespace="sick", node="a"}', values: "0x30"}
+      - {series: 'quorate_node_behind{job="quorate", namespace="sick", node="b"}', values: "0x15 1x15"}
       - {series: 'quorate_node_ring_members{job="quorate", namespace="sick", node="a"}', values: "2x30"}
       # A healthy cluster with the same names, another epoch and far more traffic. It must neither raise an alert nor hide one.
       - {series: 'up{job="quorate", namespace="well", instance="a"}', values: "1x30"}
@@ -61,6 +63,7 @@ tests:
       - {series: 'quorate_node_ring_members{job="quorate", namespace="well", node="a"}', values: "2x30"}
       - {series: 'quorate_node_stalled{job="quorate", namespace="well", node="a"}', values: "0x30"}
       - {series: 'quorate_node_damaged{job="quorate", namespace="well", node="b"}', values: "0x30"}
+      - {series: 'quorate_node_behind{job="quorate", namespace="well", node="b"}', values: "0x30"}
       - {series: 'quorate_node_requests_seconds_count{job="quorate", namespace="well", node="a", request="store", outcome="maybe_applied"}', values: "0x30"}
       - {series: 'quorate_node_requests_seconds_count{job="quorate", namespace="well", node="b", request="store", outcome="answered"}', values: "0+1000000x30"}
       - {series: 'quorate_node_requests_seconds_bucket{job="quorate", namespace="well", node="b", outcome="answered", le="0.1"}', values: "0+1000000x30"}
@@ -86,6 +89,7 @@ tests:
           - {labels: '{alertname="QuorateNodeNotReady", namespace="sick", node="a"}', value: 1}
           - {labels: '{alertname="QuorateNodeStalled", namespace="sick", node="a"}', value: 1}
           - {labels: '{alertname="QuorateNodeDamaged", namespace="sick", node="b"}', value: 1}
+          - {labels: '{alertname="QuorateNodeBehind", namespace="sick", node="b"}', value: 1}
           - {labels: '{alertname="QuorateRingsDiffer", namespace="sick"}', value: 1}
           - {labels: '{alertname="QuorateNodeFailsRequests", namespace="sick", node="a"}', value: 1}
           - {labels: '{alertname="QuorateNodeOverloaded", namespace="sick", node="b"}', value: 1}

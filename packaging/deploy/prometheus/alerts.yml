@@ -55,6 +55,13 @@ groups:
         annotations:
           summary: "{{ $labels.node }} cannot read some of its keys"
           description: "Stop no other node. 'quorate ring' names the next step: see docs/storage.md."
+      # The node has itself waited for a quarter of an hour. It does not count peers that are down, which have their own alert.
+      - alert: QuorateNodeBehind
+        expr: quorate_node_behind == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} may lack writes: its comparison with the other replicas is overdue"
+          description: "Some keys may have one copy less. 'quorate ring' names the cause and the next step: see docs/observability.md."
       - alert: QuorateRingsDiffer
         expr: max by (job, namespace) (quorate_node_ring_epoch) != min by (job, namespace) (quorate_node_ring_epoch)
         for: 10m

@@ -170,10 +170,12 @@ public final class NodeServer implements AutoCloseable {
 
     private void watch(final StorageNode watched, final StoreSync itsSync) {
         final SpaceLog space = new SpaceLog(name());
+        final BehindLog behind = new BehindLog(name());
         final AtomicLong ticks = new AtomicLong();
         watchTimer.start(() -> {
             watchTimer.wakeAt(watchTimer.nowNs() + TICK_NS);
             space.check(watched.space(), watchTimer.nowNs());
+            behind.check(watched.repairAge());
             if (ticks.incrementAndGet() % TICKS_PER_CLOCK_CHECK == 0) {
                 itsSync.compareClocks();
             }
@@ -200,10 +202,9 @@ public final class NodeServer implements AutoCloseable {
     private StorageEngine openEngine(final NodeConfig config) throws NodeStartException {
         final Path folder = settings.data();
         if (folder == null) {
-            return new MemoryEngine(
+            return MemoryEngine.withHashTree(
                     env,
                     config.placement().hash(),
-                    Integer.MAX_VALUE,
                     Objects.requireNonNullElse(settings.maxMemoryBytes(), MemoryEngine.defaultMaxBytes()));
         }
         final DiskOptions disk = new DiskOptions(settings.sync(), settings.dataMemoryBytes(), problem -> {

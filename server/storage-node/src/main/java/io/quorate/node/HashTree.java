@@ -81,9 +81,24 @@ public final class HashTree {
      */
     public long digest(final byte[] start, final byte[] end) {
         final Range range = new Range(start, end);
-        final int endLeaf = TreeLeaves.endLeaf(range);
+        return digestOfLeaves(TreeLeaves.firstLeaf(range), TreeLeaves.endLeaf(range));
+    }
+
+    /**
+     * Like {@link #digest}, for a range of whole tokens.
+     *
+     * @param firstToken first token of the range, unsigned
+     * @param lastToken its last token, included
+     * @return the digest
+     * @since 0.9.0
+     */
+    public long digestOfTokens(final long firstToken, final long lastToken) {
+        return digestOfLeaves(TreeLeaves.firstLeafFrom(firstToken), TreeLeaves.endLeafUpTo(lastToken));
+    }
+
+    private long digestOfLeaves(final int firstLeaf, final int endLeaf) {
         long digest = 0;
-        for (int leaf = TreeLeaves.firstLeaf(range); leaf < endLeaf; leaf++) {
+        for (int leaf = firstLeaf; leaf < endLeaf; leaf++) {
             digest ^= leaves.get(leaf);
         }
         return digest;

@@ -80,7 +80,7 @@ public final class InProcessSweep {
                     && isDead(entry, nodes)) {
                 nextFloor = Math.max(nextFloor, entry.timestamp());
                 if (mayPurge && entry.timestamp() <= floor && !hasYoungPromise(entry, nodes)) {
-                    node.store().dropAll(List.of(entry), count -> {});
+                    node.store().dropAll(List.of(entry), tally -> {});
                 }
             }
         }

@@ -64,6 +64,7 @@ public final class MemoryEngine implements StorageEngine {
     private final KeyHash ringHash;
     private final Hasher64 hash;
     private final StoreFacts facts = new MemoryFacts();
+    private final @Nullable HashTree tree;
     private final long incarnationHigh;
     private final long incarnationLow;
     private volatile boolean mayHaveAtomicKeys;
@@ -109,6 +110,16 @@ public final class MemoryEngine implements StorageEngine {
      * @param maxBytes largest size in bytes, as {@link #usedBytes()} counts it, 1 or more
      */
     public MemoryEngine(final Env env, final KeyHash ringHash, final long maxEntriesCount, final long maxBytes) {
+        this(env, ringHash, maxEntriesCount, maxBytes, null);
+    }
+
+    private MemoryEngine(
+            final Env env,
+            final KeyHash ringHash,
+            final long maxEntriesCount,
+            final long maxBytes,
+            final @Nullable HashTree tree) {
+        this.tree = tree;
         this.ringHash = ringHash;
         this.capacity = new Capacity(maxEntriesCount, maxBytes);
         final KeyHash secret = KeyHash.keyed(ByteBuffer.allocate(KeyHash.KEY_BYTES)
@@ -122,6 +133,20 @@ public final class MemoryEngine implements StorageEngine {
         // A universal hash: nobody who lacks its seeds can choose keys that collide. It is faster than SipHash.
         this.hash = Hashing.polymurHash2_0(0, secret.hash(new byte[] {3}, 0, 1), secret.hash(new byte[] {4}, 0, 1));
         this.segments = new Segments(capacity);
+    }
+
+    /**
+     * Creates an empty store that keeps a {@link HashTree}, with which a {@link StoreSync} compares it without reading all keys. The tree takes
+     * 2 MiB beside the limit.
+     *
+     * @param env provides random bits for the store's UUID
+     * @param ringHash the hash that places keys on the ring, which is the order of scans
+     * @param maxBytes largest size in bytes, as {@link #usedBytes()} counts it, 1 or more
+     * @return the store
+     * @since 0.9.0
+     */
+    public static MemoryEngine withHashTree(final Env env, final KeyHash ringHash, final long maxBytes) {
+        return new MemoryEngine(env, ringHash, Integer.MAX_VALUE, maxBytes, new HashTree());
     }
 
     /** {@return the limit of a store that is given none: 55% of the heap} */
@@ -230,6 +255,11 @@ public final class MemoryEngine implements StorageEngine {
     }
 
     @Override
+    public @Nullable HashTree hashTree() {
+        return tree;
+    }
+
+    @Override
     public long entryCount() {
         return capacity.entryCount();
     }
@@ -322,6 +352,7 @@ public final class MemoryEngine implements StorageEngine {
                 capacity.add(-1, -(bytesOf(request, key.valueLength()) + purged.forget(key)));
                 segment.remove(key);
                 capacity.countTombstones(held, ReplicaReply.ABSENT);
+                updateTree(key, ReplicaReply.ABSENT, request);
                 reply.setHeld(ReplicaReply.STORED, 0, 0);
             }
             return Written.DONE;
@@ -399,10 +430,22 @@ public final class MemoryEngine implements StorageEngine {
         try {
             segment.put(key, state, valueLength, request);
             capacity.countTombstones(key.state(), state);
+            updateTree(key, state, request);
             return Written.DONE;
         } catch (final Throwable fault) {
             capacity.add(-entries, -bytes);
             throw fault;
+        }
+    }
+
+    /** The lookup still has what the key held before. */
+    private void updateTree(final Lookup key, final int state, final ReplicaRequest request) {
+        if (tree != null) {
+            final long token = key.token();
+            tree.toggle(
+                    token,
+                    HashTree.digestOf(token, key.state(), key.timestamp(), key.writerId())
+                            ^ HashTree.digestOf(token, state, request.timestamp(), request.writerId()));
         }
     }
 

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param wallMs its wall clock, in milliseconds since 1970; 0 from a release that does not send it
  * @param atomicHorizonMs the age from which it lets dead atomic keys be purged, in milliseconds, or
  *     {@link NodeConfig#KEEP_TOMBSTONES}; 0 from a release that knows no {@link PurgeStep}
+ * @param partDigests null unless the node has understood the {@link PeerCall#ranges}; otherwise the digests of their first parts, if the call
+ *     asks for them
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerAnswer(
@@ -55,8 +57,75 @@ public record PeerAnswer(
         @Nullable String fingerprint,
         @Nullable ClusterHistory history,
         long wallMs,
-        long atomicHorizonMs) {
+        long atomicHorizonMs,
+        long @Nullable [] partDigests) {
     private static final int FIXED_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES + 1;
+
+    /**
+     * Creates an answer that is none to a {@link RangeQuery}.
+     *
+     * @param self as above
+     * @param standing as above
+     * @param isNew as above
+     * @param hasVoted as above
+     * @param remembered as above
+     * @param knowsAsker as above
+     * @param stores as above
+     * @param ringEpoch as above
+     * @param isHelp as above
+     * @param entries as above
+     * @param next as above
+     * @param checksum as above
+     * @param equalParts as above
+     * @param tombstoneGraceMs as above
+     * @param isDamaged as above
+     * @param fingerprint as above
+     * @param history as above
+     * @param wallMs as above
+     * @param atomicHorizonMs as above
+     */
+    public PeerAnswer(
+            final StoreRecord self,
+            final Standing standing,
+            final boolean isNew,
+            final boolean hasVoted,
+            final @Nullable StoreRecord remembered,
+            final boolean knowsAsker,
+            final List<StoreRecord> stores,
+            final long ringEpoch,
+            final boolean isHelp,
+            final List<PeerEntry> entries,
+            final byte @Nullable [] next,
+            final int checksum,
+            final long equalParts,
+            final long tombstoneGraceMs,
+            final boolean isDamaged,
+            final @Nullable String fingerprint,
+            final @Nullable ClusterHistory history,
+            final long wallMs,
+            final long atomicHorizonMs) {
+        this(
+                self,
+                standing,
+                isNew,
+                hasVoted,
+                remembered,
+                knowsAsker,
+                stores,
+                ringEpoch,
+                isHelp,
+                entries,
+                next,
+                checksum,
+                equalParts,
+                tombstoneGraceMs,
+                isDamaged,
+                fingerprint,
+                history,
+                wallMs,
+                atomicHorizonMs,
+                null);
+    }
 
     /**
      * Creates the answer of a node that has no horizon for atomic keys.

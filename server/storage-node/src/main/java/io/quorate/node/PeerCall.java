@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param salvages whether the caller has accepted a loss, and takes pages even from a store without a vote
  * @param history the history of the caller's store; null from a release that has none
  * @param purgeStep what to do with {@code keys}, if they are records of atomic keys that are being purged; or null
+ * @param ranges the ranges whose digests it asks for; or null. With a {@code limitCount}, it asks for those of their records within the page
+ *     that are newer than {@code keys}. A peer that ignores this takes the call for a handshake, or for a request for a page
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerCall(
@@ -36,7 +38,56 @@ public record PeerCall(
         @Nullable RangeDigests digests,
         boolean salvages,
         @Nullable ClusterHistory history,
-        @Nullable PurgeStep purgeStep) {
+        @Nullable PurgeStep purgeStep,
+        @Nullable RangeQuery ranges) {
+
+    /**
+     * Creates a call that has no {@link RangeQuery}.
+     *
+     * @param from as above
+     * @param votes as above
+     * @param fence as above
+     * @param ringEpoch as above
+     * @param start as above
+     * @param end as above
+     * @param limitCount as above
+     * @param keys as above
+     * @param forgets as above
+     * @param digests as above
+     * @param salvages as above
+     * @param history as above
+     * @param purgeStep as above
+     */
+    public PeerCall(
+            final StoreRecord from,
+            final boolean votes,
+            final boolean fence,
+            final long ringEpoch,
+            final byte[] start,
+            final byte[] end,
+            final int limitCount,
+            final List<PeerEntry> keys,
+            final boolean forgets,
+            final @Nullable RangeDigests digests,
+            final boolean salvages,
+            final @Nullable ClusterHistory history,
+            final @Nullable PurgeStep purgeStep) {
+        this(
+                from,
+                votes,
+                fence,
+                ringEpoch,
+                start,
+                end,
+                limitCount,
+                keys,
+                forgets,
+                digests,
+                salvages,
+                history,
+                purgeStep,
+                null);
+    }
 
     /**
      * Creates a call that is no {@link PurgeStep}.

@@ -8,6 +8,7 @@ import io.quorate.node.internal.store.SpaceFigures;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.NodeFeature;
 import io.quorate.ring.NodeSpace;
+import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreCondition;
@@ -286,7 +287,7 @@ public final class StorageNode implements AutoCloseable {
     }
 
     /**
-     * Tells the node that requests wait for a processor. Its server calls this. A scheduled repair then starts up to ten minutes later.
+     * Tells the node that requests wait for a processor. Its server calls this. A scheduled comparison then starts up to ten minutes later.
      *
      * @since 0.8.0
      */
@@ -478,6 +479,16 @@ public final class StorageNode implements AutoCloseable {
         return engine.condition();
     }
 
+    /**
+     * Tells how long ago the node was last known to have every write. Does not block.
+     *
+     * @return its repair age, which stays unknown without a {@link StoreSync}
+     * @since 0.9.0
+     */
+    public RepairAge repairAge() {
+        return store.repairClock().age();
+    }
+
     /** {@return the node's wall clock, in milliseconds since 1970} */
     public long wallMs() {
         return env.wallMs();
@@ -549,6 +560,16 @@ public final class StorageNode implements AutoCloseable {
                         null,
                         "1 if the store has met a damaged record or block, else 0.",
                         () -> condition().isDamaged() ? 1 : 0),
+                NodeMeter.gauge(
+                        "quorate.node.repair.age",
+                        "seconds",
+                        "Time since the node's last complete comparison with the other replicas began; NaN before the first.",
+                        () -> SpaceFigures.orNaN(repairAge().ageMs()) / 1e3),
+                NodeMeter.gauge(
+                        "quorate.node.behind",
+                        null,
+                        "1 while the node's next complete comparison is overdue, so that it may lack writes, else 0.",
+                        () -> repairAge().isBehind() ? 1 : 0),
                 NodeMeter.gauge(
                         "quorate.node.rate.limits",
                         null,

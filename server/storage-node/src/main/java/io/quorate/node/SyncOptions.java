@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
  *     acknowledged writes; {@link #NEVER} to wait for ever
  * @param reclaimAfterNs how long a node keeps the keys that a change of members has given to others, in nanoseconds; or
  *     {@link #NEVER}
- * @param repairEveryNs time between two anti-entropy repairs, in nanoseconds; or {@link #NEVER}
+ * @param repairEveryNs time between two sweeps of tombstones, and the longest between two comparisons with the other replicas, in
+ *     nanoseconds; or {@link #NEVER} for neither
  * @param writeQuorum W of the clients, the lowest if they differ; 0 to leave it as it is. The whole cluster remembers
  *     the lowest one that any node has been given
  */

@@ -89,7 +89,7 @@ class FullHeapTest {
 
             store.ballots().set(FLOOR + 1);
             assertNotNull(new PurgeSteps(store).confirm(List.of(), FLOOR + 1), "a write is still in flight");
-            assertFalse(store.pulls().isPulling(), "a pull is still in flight");
+            assertFalse(store.pulls().isPulling(1), "a pull is still in flight");
         }
 
         private void restore(final byte[] name) {

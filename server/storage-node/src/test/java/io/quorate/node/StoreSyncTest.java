@@ -373,13 +373,13 @@ class StoreSyncTest extends SyncedNodes {
         for (int number = 0; number < 3; number++) {
             assertEquals(30_000, keyCount(number));
         }
-        // 90 writes were missed, and each is pulled with its neighbours, perhaps from two replicas.
-        assertTrue(pulledCount < 2 * 90 * 9, pulledCount + " keys pulled");
+        assertTrue(pulledCount <= 2 * 90, pulledCount + " keys pulled for 90 missed writes");
+        run(10 * SECOND_NS);
         pulledCount = 0;
         callCount = 0;
-        run(2 * 86_400 * SECOND_NS);
+        run(60 * SECOND_NS);
         assertEquals(0, pulledCount);
-        assertTrue(callCount < 2 * 3 * 2 * 5, callCount + " calls");
+        assertTrue(callCount < 3 * 2 * 30, callCount + " calls for one comparison of each node, without hash trees");
     }
 
     @Test

@@ -33,6 +33,7 @@ abstract class SyncedNodes {
     static final List<NodeDescriptor> MEMBERS =
             List.of(NodeDescriptor.of("a:1"), NodeDescriptor.of("b:1"), NodeDescriptor.of("c:1"));
     static final long SECOND_NS = 1_000_000_000;
+    static final long HOUR_NS = 3_600 * SECOND_NS;
     /** Fixed, because the default depends on the machine's processors. */
     static final long PULL_RATE = 16L << 20;
 
@@ -215,11 +216,20 @@ abstract class SyncedNodes {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
+    /** Nodes compare every minute, so days are too slow to run event by event. They sleep for most of each hour instead. */
     void run(final long forNs) {
         final long untilNs = nowNs + forNs;
+        while (untilNs - nowNs > HOUR_NS + 150 * SECOND_NS) {
+            runUntil(nowNs + 30 * SECOND_NS);
+            nowNs += HOUR_NS;
+        }
+        runUntil(untilNs);
+    }
+
+    private void runUntil(final long untilNs) {
         while (!events.isEmpty() && events.element().atNs() <= untilNs) {
             final Event next = events.remove();
-            nowNs = next.atNs();
+            nowNs = Math.max(nowNs, next.atNs());
             env.setNowNs(nowNs);
             next.action().run();
         }

@@ -115,8 +115,11 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
             callback.onFailure("cannot be dialled: " + Causes.ofThrown(e));
             return;
         }
-        final boolean readsKeys =
-                call.limitCount() > 0 || call.digests() != null || !call.keys().isEmpty() || call.purgeStep() != null;
+        final boolean readsKeys = call.limitCount() > 0
+                || call.digests() != null
+                || call.ranges() != null
+                || !call.keys().isEmpty()
+                || call.purgeStep() != null;
         ReplicaGrpc.newStub(channel)
                 .withDeadlineAfter(readsKeys ? PAGE_TIMEOUT_NS : TIMEOUT_NS, TimeUnit.NANOSECONDS)
                 .scan(StoreMessages.of(call), new Answer(member, channel, callback, mayBeStale ? call : null));

@@ -7,6 +7,7 @@ import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RepairAge;
 import io.quorate.ring.StoreCondition;
 import io.quorate.transport.grpc.internal.wire.ConditionMessages;
 import java.time.Duration;
@@ -28,12 +29,14 @@ import org.jspecify.annotations.Nullable;
  * @param floorLeadMs for how long it refuses all atomic writes, because its clock was set back; usually 0
  * @param maxBehindMs how far a write's version may be behind its clock; {@link Long#MAX_VALUE} if it does not tell
  * @param condition whether its store is stalled or damaged; null if it does not tell, as before 0.9.0
+ * @param repairAge how long ago it was last known to have every write; null if it does not tell, as before 0.9.0
  */
 public record NodeReport(
         NodeCommits.Build build,
         long floorLeadMs,
         long maxBehindMs,
-        @Nullable StoreCondition condition) {
+        @Nullable StoreCondition condition,
+        @Nullable RepairAge repairAge) {
 
     /** Of a node that does not answer. */
     public static final NodeReport UNKNOWN = new NodeReport(NodeCommits.Build.UNKNOWN, 0, Long.MAX_VALUE);
@@ -46,7 +49,7 @@ public record NodeReport(
      * @param maxBehindMs as in the canonical constructor
      */
     public NodeReport(final NodeCommits.Build build, final long floorLeadMs, final long maxBehindMs) {
-        this(build, floorLeadMs, maxBehindMs, null);
+        this(build, floorLeadMs, maxBehindMs, null, null);
     }
 
     /**
@@ -92,7 +95,8 @@ public record NodeReport(
                             ReleaseNumber.ofNode(told.getRelease(), commit)),
                     told.getFloorLeadMs(),
                     told.getMaxBehindMs() == 0 ? Long.MAX_VALUE : told.getMaxBehindMs(),
-                    ConditionMessages.in(told));
+                    ConditionMessages.in(told),
+                    ConditionMessages.repairAgeIn(told));
         } catch (final ExecutionException e) {
             return UNKNOWN;
         }

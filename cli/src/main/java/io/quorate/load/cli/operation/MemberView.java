@@ -10,6 +10,7 @@ import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.load.cli.option.TransportKind;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.NodeSpace;
+import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.StoreCondition;
 import io.quorate.transport.grpc.GrpcTransport;
@@ -88,6 +89,12 @@ record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<S
     @Nullable
     StoreCondition conditionOf(final NodeStatus node) {
         return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).condition();
+    }
+
+    /** Null if the member does not tell. */
+    @Nullable
+    RepairAge repairAgeOf(final NodeStatus node) {
+        return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).repairAge();
     }
 
     /** A member that does not tell has no known fault. */

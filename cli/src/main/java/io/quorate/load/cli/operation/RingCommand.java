@@ -19,6 +19,7 @@ import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.option.TransportKind;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.StoreCondition;
 import java.io.PrintWriter;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,6 +57,9 @@ import picocli.CommandLine.Spec;
             "",
             "Further lines show each node's release, and the commit that it was built from. Both are unknown for a node"
                     + " that is down, or runs release 3 or an older one. A node inside an application has no commit.",
+            "",
+            "The lines 'repair' show when each node last compared its keys with the other replicas: it has all writes from before then."
+                    + " A line 'behind' names a node whose next comparison is overdue.",
             "",
             "The lines 'stalled' and 'damaged' name a node whose disk hangs or has a fault, and what to do. The line 'stop' tells"
                     + " whether every key keeps a majority of sound replicas if you stop one node now, and if not, why.",
@@ -176,6 +181,8 @@ public final class RingCommand implements Callable<Integer> {
         nodes.forEach(node -> out.println("clock    " + node.name() + "  " + clocks.textOf(node)));
         if (reach.transportKind() != TransportKind.REDIS) {
             printBuilds(out, members);
+            members.nodes()
+                    .forEach(node -> out.println("repair   " + node.name() + "  " + textOf(members.repairAgeOf(node))));
         }
         printConditions(out, members);
         out.println("stop     " + members.stopVerdictOf(client).text());
@@ -200,7 +207,22 @@ public final class RingCommand implements Callable<Integer> {
             if (faults.isDamaged()) {
                 out.println("damaged  " + node.name() + "  " + faults.damage());
             }
+            final RepairAge repair = members.repairAgeOf(node);
+            if (repair != null && repair.isBehind()) {
+                out.println("behind   " + node.name() + "  " + repair.behind());
+            }
         }
+    }
+
+    private static String textOf(final @Nullable RepairAge repair) {
+        if (repair == null) {
+            return "unknown";
+        }
+        if (repair.ageMs() == RepairAge.UNKNOWN) {
+            return "not compared yet";
+        }
+        return "compared " + TimeUnit.MILLISECONDS.toSeconds(repair.ageMs()) + " s ago"
+                + (repair.skipped().isEmpty() ? "" : ", but not with " + String.join(", ", repair.skipped()));
     }
 
     private static void printZones(final PrintWriter out, final MemberView members, final RingSnapshot ring) {

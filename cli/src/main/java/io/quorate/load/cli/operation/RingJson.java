@@ -12,6 +12,7 @@ import io.quorate.load.cli.option.FailureTolerance;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.ring.NodeSpace;
+import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.StoreCondition;
 import io.quorate.transport.grpc.NodeCommits.Build;
@@ -79,6 +80,10 @@ final class RingJson {
         final StoreCondition condition = view.conditionOf(node);
         member.addProperty("stalled", condition == null ? null : condition.isStalled());
         member.addProperty("damaged", condition == null ? null : condition.isDamaged());
+        final RepairAge repair = view.repairAgeOf(node);
+        member.addProperty(
+                "repairAgeMs", repair == null || repair.ageMs() == RepairAge.UNKNOWN ? null : repair.ageMs());
+        member.addProperty("behind", repair == null ? null : repair.isBehind());
         member.addProperty("mayStop", stop.stoppable().contains(node.name()));
         return member;
     }

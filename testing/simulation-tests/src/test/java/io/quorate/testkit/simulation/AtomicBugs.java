@@ -327,7 +327,7 @@ final class AtomicBugs {
             bug(
                     "PAGE_IN_FLIGHT_IGNORED",
                     script(PurgeScriptsTest.class, "shouldBringNothingBackWhenAPageWithTheOldValueHasStalled"),
-                    in("PurgeSteps", "store.pulls().pages()", "new InFlight()")),
+                    in("LocalStore", "pulls.pages().afterCurrent(dropNow);", "dropNow.run();")),
             bug(
                     "ABSENT_STATE_CONFIRMS",
                     script(PurgeScriptsTest.class, "shouldBringNothingBackWhenAPageWithTheOldValueHasStalled"),

@@ -442,7 +442,7 @@ final class PurgeScriptsTest {
     void shouldPurgeWhenARepairNeverEnds() {
         start(3);
         letDie(0, 1, 2);
-        node(2).stallsAnswer = call -> call.digests() != null;
+        node(2).stallsAnswer = call -> call.ranges() != null;
         repair(2);
 
         awaitPurge();

@@ -1,5 +1,6 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.node.HashTree;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
@@ -15,10 +16,12 @@ import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster.Phase;
 import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingState;
 import io.quorate.testkit.ForwardingEngine;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +41,13 @@ final class ScriptedNode {
     SimulatedFacts facts = new SimulatedFacts();
     final MemoryEngine keys;
     SyncOptions options = SimulatedNode.DEFAULT_OPTIONS;
+    long repairEveryNs = SyncOptions.NEVER;
+    boolean hasTree;
+    boolean refusesWrites;
+
+    /** What its store reports as its number of keys; 0 for the true one. */
+    long claimedKeyCount;
+
     boolean isUp;
     boolean stallsNextWrite;
     boolean stallsNextReadOfPromise;
@@ -53,6 +63,9 @@ final class ScriptedNode {
     /** Which of its calls get their answers only at {@link #resume}. */
     Predicate<PeerCall> stallsAnswer = call -> false;
 
+    /** Changes the calls that reach it. */
+    UnaryOperator<PeerCall> hearing = call -> call;
+
     /** Changes what it answers. */
     UnaryOperator<PeerAnswer> answering = answer -> answer;
 
@@ -67,7 +80,7 @@ final class ScriptedNode {
         this.all = all;
         this.clock = new SimulatedClock(world, name, 0);
         this.env = new SimulatedEnv(world, name, new SimulatedProcess(world, name), clock, world.random(name));
-        this.keys = new MemoryEngine(env);
+        this.keys = MemoryEngine.withHashTree(env, RingConfig.DEFAULT.hash(), MemoryEngine.defaultMaxBytes());
     }
 
     void start(final long graceMs) {
@@ -77,7 +90,7 @@ final class ScriptedNode {
         node = new StorageNode(NodeConfig.of(name, members).withTombstoneGraceMs(graceMs), new Engine(), env);
         node.setAtomicHorizonMs(HORIZON_MS);
         isUp = true;
-        new StoreSync(node, new Network(), options.withUpkeep(SyncOptions.NEVER, SyncOptions.NEVER), env).start();
+        new StoreSync(node, new Network(), options.withUpkeep(SyncOptions.NEVER, repairEveryNs), env).start();
     }
 
     /** Restarts on a store that remembers something more. */
@@ -93,6 +106,15 @@ final class ScriptedNode {
         stalled.clear();
         due.forEach(Runnable::run);
         return due.size();
+    }
+
+    void resumeFirst() {
+        stalled.remove(0).run();
+    }
+
+    void raiseEpoch() {
+        final NodeConfig config = node.config().withEpoch(node.ringState().epoch() + 1);
+        node.updateRing(new StorageNode(config, new MemoryEngine(env), env).ringState());
     }
 
     /** Returns null if the request fails, or stalls. */
@@ -134,8 +156,20 @@ final class ScriptedNode {
         }
 
         @Override
+        public HashTree hashTree() {
+            return hasTree ? super.hashTree() : null;
+        }
+
+        @Override
+        public long entryCount() {
+            return claimedKeyCount == 0 ? super.entryCount() : claimedKeyCount;
+        }
+
+        @Override
         public void store(final ReplicaRequest request, final NodeReply reply) {
-            if (stallsNextWrite) {
+            if (refusesWrites) {
+                reply.failAsFull(ReplicaListener.CODE_OVERLOADED, "the store is full");
+            } else if (stallsNextWrite) {
                 stallsNextWrite = false;
                 stalled.add(() -> super.store(request, reply));
             } else {
@@ -193,7 +227,7 @@ final class ScriptedNode {
                 }
                 final PeerAnswer answer;
                 try {
-                    answer = other.answering.apply(other.node.answer(call));
+                    answer = other.answering.apply(other.node.answer(other.hearing.apply(call)));
                 } catch (final SalvageDeferredException e) {
                     callback.onFailure(e.getMessage());
                     return;

@@ -30,6 +30,10 @@ final class SeedChecks {
                 AtomicSimulation.runWithHorizonWithoutQueues(seed).report().violations());
     }
 
+    static void catchUp(final long seed) {
+        assertEquals(List.of(), CatchUpSimulation.run(seed).violations());
+    }
+
     static void sets(final long seed) {
         assertEquals(List.of(), AtomicSimulation.runWithSets(seed).violations());
     }

@@ -14,6 +14,7 @@ final class SourceBugs {
             Map.entry("accident", AccidentBugs.ALL),
             Map.entry("atomic", AtomicBugs.ALL),
             Map.entry("batch", BatchBugs.ALL),
+            Map.entry("catchUp", CatchUpBugs.ALL),
             Map.entry("cluster", ClusterBugs.ALL),
             Map.entry("limiter", LimiterBugs.ALL),
             Map.entry("near", NearBugs.ALL),

@@ -90,6 +90,7 @@ public final class AtomicSimulation {
 
     private final boolean hasHorizon;
     private long purgedAmidFaults;
+    private @Nullable CatchUpCheck catchUp;
     private Accidents.@Nullable Kind accident;
 
     private AtomicSimulation(final SimulationOptions options, final boolean hasHorizon) {
@@ -174,6 +175,14 @@ public final class AtomicSimulation {
 
     static PurgeReport runWithHorizonWithoutQueues(final long seed) {
         return runWithAccident(withHorizon(seed).withoutQueues(), seed);
+    }
+
+    static CatchUpSimulation.Report runWithCatchUp(final long seed) {
+        final AtomicSimulation simulation = withHorizon(seed);
+        final CatchUpCheck check = new CatchUpCheck(simulation.world, simulation.cluster);
+        simulation.catchUp = check;
+        final Report report = reportOf(simulation);
+        return CatchUpSimulation.Report.of(report.violations(), report.faultCounts(), check);
     }
 
     private static PurgeReport runWithAccident(final AtomicSimulation simulation, final long seed) {
@@ -262,6 +271,9 @@ public final class AtomicSimulation {
         if (unrest == null) {
             rest();
             outliveFutureBallots();
+            if (catchUp != null) {
+                catchUp.awaitNoDeadRecords(true);
+            }
             clients.get(0).putPlainly(workload.keys().get(0));
             // A reset of the clock should meet the replicas as the faults have left them.
             if (accident != Accidents.Kind.ALL_CLOCKS) {

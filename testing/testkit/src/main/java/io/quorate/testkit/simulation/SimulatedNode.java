@@ -122,6 +122,8 @@ final class SimulatedNode {
     private int unanswered;
     private long servedData;
     private boolean ignoresConditions;
+    private boolean hasTree;
+    private @Nullable CatchUpCheck catchUp;
     private long atomicHorizonMs = NodeConfig.KEEP_TOMBSTONES;
 
     SimulatedNode(
@@ -179,7 +181,7 @@ final class SimulatedNode {
     }
 
     private StorageNode open() {
-        final StorageNode opened = new StorageNode(config, engine, env);
+        final StorageNode opened = new StorageNode(config, hasTree ? new ScannedTree(engine) : engine, env);
         opened.setAtomicHorizonMs(atomicHorizonMs);
         final int crashesBefore = crashCount;
         if (ignoresConditions) {
@@ -204,6 +206,25 @@ final class SimulatedNode {
                 followsRing() && !bug.ignoresPlacement() ? history.connect() : null);
         sync.start();
         return opened;
+    }
+
+    /** Starts it on a new store with another repair interval, before the first event. */
+    void compareOften(final CatchUpCheck check, final long everyNs, final boolean withTree) {
+        catchUp = check;
+        hasTree = withTree;
+        syncOptions = syncOptions.withUpkeep(syncOptions.reclaimAfterNs(), everyNs);
+        storage.lose();
+        engine = storage.open();
+        node = open();
+    }
+
+    @Nullable
+    CatchUpCheck catchUp() {
+        return catchUp;
+    }
+
+    int crashCount() {
+        return crashCount;
     }
 
     /** Makes it serve conditional prepares as reads, as an older release does. */

@@ -41,13 +41,15 @@ final class SimulatedPeers implements PeerNetwork {
     public void after(final long delayNs, final Runnable action) {
         self.process().after(delayNs, () -> {
             if (isAlive.getAsBoolean()) {
-                action.run();
+                run(action);
             }
         });
     }
 
     @Override
-    public void call(final String member, final PeerCall call, final Callback callback) {
+    public void call(final String member, final PeerCall sent, final Callback callback) {
+        final CatchUpCheck check = self.catchUp();
+        final PeerCall call = check == null ? sent : check.onCall(self, sent);
         final SimulatedNode other = named(member);
         final boolean[] ended = new boolean[1];
         final SimulatedNetwork.Link there = link(other, true, other);
@@ -64,7 +66,16 @@ final class SimulatedPeers implements PeerNetwork {
     private void end(final boolean[] ended, final Runnable callback) {
         if (!ended[0] && isAlive.getAsBoolean()) {
             ended[0] = true;
-            callback.run();
+            run(callback);
+        }
+    }
+
+    private void run(final Runnable step) {
+        final CatchUpCheck check = self.catchUp();
+        if (check == null) {
+            step.run();
+        } else {
+            check.watch(self, step);
         }
     }
 

@@ -73,6 +73,7 @@ public final class Simulation {
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
     private LinearizabilityCheck linearizability = LinearizabilityCheck.NONE;
+    private @Nullable CatchUpCheck catchUp;
     private int clientsDone;
     private int finalOperations;
 
@@ -106,6 +107,14 @@ public final class Simulation {
         return run(options, LARGEST_BATCH);
     }
 
+    static CatchUpSimulation.Report runWithCatchUp(final SimulationOptions options) {
+        final Simulation simulation = new Simulation(options, 1);
+        final CatchUpCheck check = new CatchUpCheck(simulation.world, simulation.cluster);
+        simulation.catchUp = check;
+        final SimulationReport report = simulation.run();
+        return CatchUpSimulation.Report.of(report.violations(), report.faultCounts(), check);
+    }
+
     private static SimulationReport run(final SimulationOptions options, final int largestBatch) {
         try {
             return new Simulation(options, largestBatch).run();
@@ -125,6 +134,9 @@ public final class Simulation {
         final String unrest = cluster.heal();
         if (unrest == null) {
             cluster.awaitCalm();
+            if (catchUp != null) {
+                catchUp.awaitNoDeadRecords(false);
+            }
             // These reads also repair versions that a wrong clock has dated far ahead.
             readEverything();
             // Check before the final writes, which would hide a lost write.

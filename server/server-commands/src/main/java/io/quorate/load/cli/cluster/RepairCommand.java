@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         footer = {"Example:", "  quorate cluster repair --ring file:ring.json"},
         description = {
             "Makes one node after the other compare its keys with the other replicas, and pull the writes that it has missed.",
-            "Every node does so once a day anyway. If you stop the command, the node that it waits for continues its repair."
+            "Every node does so about once a minute anyway. If you stop the command, the node that it waits for continues its repair."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RepairCommand implements Callable<Integer> {
@@ -58,9 +58,7 @@ public final class RepairCommand implements Callable<Integer> {
                             + " just the first digits: 0-7 is the first half of the ring (default: all of it).")
     private String range = "0-f";
 
-    @Option(
-            names = "--all",
-            description = "Read every key. Otherwise nodes with --data read only where their hash trees differ.")
+    @Option(names = "--all", description = "Read every key. Otherwise nodes read only where their hash trees differ.")
     private boolean all;
 
     @Parameters(paramLabel = "HOST:PORT", arity = "0..*", description = "The nodes to repair (default: all members).")

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *       had admitted before have ended.
  *   <li>Not from a new round that has read the value at a replica that was behind, and would find the key absent at the
  *       next. It has left a promise above the floor, which keeps the tombstone.
- *   <li>Not from a page of a pull. Each store keeps the tombstone until its pages in flight are stored ({@link PurgeSteps#drop}).
+ *   <li>Not from a page of a pull. Each store keeps the tombstone until its pages in flight are stored ({@link LocalStore#dropAll}).
  *   <li>Not from an old store. It lacks the confirmed floor, so it joins, and discards what its sources lack ({@code StaleRecords}).
  * </ul>
  *

@@ -41,6 +41,10 @@ public sealed class HashedKey implements Comparable<HashedKey> permits Lookup {
         return new HashedKey().wrap(whole, Long.BYTES, whole.length - Long.BYTES, RingPlace.tokenOf(whole), 0);
     }
 
+    public long token() {
+        return token;
+    }
+
     public byte[] copyOfKey() {
         return Arrays.copyOfRange(bytes, offset, offset + length);
     }

@@ -6,6 +6,7 @@ import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.PurgeStep;
 import io.quorate.node.RangeDigests;
+import io.quorate.node.RangeQuery;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.ring.StoreRecord;
 import java.util.List;
@@ -27,6 +28,12 @@ public sealed interface PeerRequest {
         }
         if (call.fence()) {
             return new Fence();
+        }
+        final RangeQuery ranges = call.ranges();
+        if (ranges != null) {
+            return call.limitCount() > 0
+                    ? new NewerRecords(call.ringEpoch(), ranges, range, call.keys(), call.limitCount())
+                    : new Digests(call.ringEpoch(), ranges);
         }
         if (digests != null) {
             return new Comparison(call.ringEpoch(), range, digests, call.salvages());
@@ -92,6 +99,36 @@ public sealed interface PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
             return aboutRange(from, epoch, range, 0, digests, salvages, history);
+        }
+    }
+
+    /**
+     * Asks for the digests of the first parts of many ranges.
+     *
+     * @param epoch the epoch that the peer must serve
+     * @param ranges the ranges, and how to cut them
+     */
+    record Digests(long epoch, RangeQuery ranges) implements PeerRequest {
+        @Override
+        public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
+            return aboutRanges(from, epoch, ranges, Range.ALL, List.of(), 0, history);
+        }
+    }
+
+    /**
+     * Asks for the first records of many ranges that the caller lacks.
+     *
+     * @param epoch the epoch that the peer must serve
+     * @param ranges where to read
+     * @param span the places to which that is limited
+     * @param held the keys and versions that the caller has there
+     * @param limitCount the most records to return
+     */
+    record NewerRecords(long epoch, RangeQuery ranges, Range span, List<PeerEntry> held, int limitCount)
+            implements PeerRequest {
+        @Override
+        public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
+            return aboutRanges(from, epoch, ranges, span, held, limitCount, history);
         }
     }
 
@@ -191,6 +228,31 @@ public sealed interface PeerRequest {
                 digests,
                 salvages,
                 history);
+    }
+
+    private static PeerCall aboutRanges(
+            final StoreRecord from,
+            final long epoch,
+            final RangeQuery ranges,
+            final Range span,
+            final List<PeerEntry> held,
+            final int limitCount,
+            final ClusterHistory history) {
+        return new PeerCall(
+                from,
+                false,
+                false,
+                epoch,
+                span.start(),
+                span.end(),
+                limitCount,
+                held,
+                false,
+                null,
+                false,
+                history,
+                null,
+                ranges);
     }
 
     private static PeerCall aboutKeys(

@@ -8,6 +8,7 @@ import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.PurgeStep;
 import io.quorate.node.RangeDigests;
+import io.quorate.node.RangeQuery;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
@@ -15,9 +16,13 @@ import io.quorate.node.internal.history.StoreRoster.Phase;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.ring.ServedRing;
+import io.quorate.node.internal.ring.TokenRanges;
+import io.quorate.node.internal.store.KeyDensity;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PageReader;
+import io.quorate.node.internal.store.PartDigests;
 import io.quorate.node.internal.store.PurgeSteps;
+import io.quorate.node.internal.store.VersionPages;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
@@ -35,9 +40,14 @@ import org.jspecify.annotations.Nullable;
 public final class PeerRequestHandler {
 
     /** The outcome of a request. */
-    private record Result(boolean isServed, PageReader.Page page, long equalParts) {
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Result(boolean isServed, PageReader.Page page, long equalParts, long[] partDigests) {
         static final Result REFUSED = new Result(false, PageReader.Page.NONE, 0);
         static final Result DONE = new Result(true, PageReader.Page.NONE, 0);
+
+        Result(final boolean isServed, final PageReader.Page page, final long equalParts) {
+            this(isServed, page, equalParts, new long[0]);
+        }
     }
 
     private final LocalStore store;
@@ -123,7 +133,8 @@ public final class PeerRequestHandler {
                 served.state.fingerprintText(),
                 own,
                 store.wallMs(),
-                store.ballots().horizonMs());
+                store.ballots().horizonMs(),
+                call.ranges() == null ? null : result.partDigests());
     }
 
     private static boolean hasAtomicRecords(final PageReader.Page page) {
@@ -169,11 +180,19 @@ public final class PeerRequestHandler {
         if (request instanceof PeerRequest.Comparison comparison) {
             return compare(comparison.digests(), comparison.range());
         }
+        if (request instanceof PeerRequest.Digests digests) {
+            return digest(digests.ranges(), served);
+        }
+        if (request instanceof PeerRequest.NewerRecords newer) {
+            final PageReader.Page page = new VersionPages(store, densityIn(served))
+                    .readNewer(TokenRanges.of(newer.ranges()), newer.span(), newer.held(), newer.limitCount());
+            return new Result(true, page, 0);
+        }
         if (request instanceof PeerRequest.PurgeAtomic purge) {
             return purgeAtomic(purge.step(), purge.records(), served);
         }
         if (request instanceof PeerRequest.LookUp lookUp) {
-            return isPulling() ? Result.REFUSED : lookUp(lookUp.keys());
+            return isPulling(served) ? Result.REFUSED : lookUp(lookUp.keys());
         }
         if (request instanceof PeerRequest.LookUpInCopy lookUp) {
             // Before the keys: a join that ends in between raises it.
@@ -181,17 +200,27 @@ public final class PeerRequestHandler {
             return new Result(true, lookUp(lookUp.keys()).page(), floor);
         }
         if (request instanceof PeerRequest.PurgeTombstones purge) {
-            return isPulling() ? Result.REFUSED : purge(purge.tombstones());
+            return isPulling(served) ? Result.REFUSED : purge(purge.tombstones());
         }
         return Result.DONE;
     }
 
-    /**
-     * A page in flight to this node may hold a deleted value. If the tombstone were purged before the page is stored,
-     * the value would come back. So a node that pulls neither confirms nor purges tombstones.
-     */
-    private boolean isPulling() {
-        return store.pulls().isPulling();
+    /** An import, or a page of an older ring, may still bring a deleted value. So such a node neither confirms nor purges tombstones. */
+    private boolean isPulling(final ServedRing served) {
+        return store.pulls().isPulling(served.epoch);
+    }
+
+    private KeyDensity densityIn(final ServedRing served) {
+        return KeyDensity.of(store, served.state.nodes().size());
+    }
+
+    private Result digest(final RangeQuery query, final ServedRing served) {
+        final HashTree tree = query.byTree() ? store.engine().hashTree() : null;
+        if (query.byTree() && tree == null) {
+            return Result.REFUSED;
+        }
+        final TokenRanges parts = TokenRanges.of(query).parts(query.partBits(), PartDigests.MAX_PARTS);
+        return new Result(true, PageReader.Page.NONE, 0, PartDigests.of(store, densityIn(served), parts, tree));
     }
 
     private Result compare(final RangeDigests digests, final Range range) {
@@ -215,7 +244,7 @@ public final class PeerRequestHandler {
                 tombstones.stream().filter(key -> store.grace().isOverFor(key)).toList();
         history.notePurge(old, store.grace().isFinite());
         // No need to wait: the next purge finds those that are left.
-        store.dropAll(old, gone -> {});
+        store.dropAll(old, tally -> {});
         return Result.DONE;
     }
 
@@ -229,7 +258,8 @@ public final class PeerRequestHandler {
                     return Result.REFUSED;
                 }
                 // A page in flight may be from an older ring.
-                final boolean hasNoStrays = records.isEmpty() && !isPulling() && strays.areNone(served.state, floor);
+                final boolean hasNoStrays =
+                        records.isEmpty() && !isPulling(served) && strays.areNone(served.state, floor);
                 return new Result(true, new PageReader.Page(held, null, false), hasNoStrays ? 1 : 0);
             }
             case STORE -> steps.store(records, floor);

@@ -1,7 +1,10 @@
 package io.quorate.node.internal.pull;
 
 import io.quorate.node.PeerAnswer;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
+import io.quorate.node.internal.store.LocalStore;
 
 /** The owner of a {@link StorePull}: it says which sources are acceptable, and is told how the pull goes. */
 public interface Puller {
@@ -27,8 +30,22 @@ public interface Puller {
         return Reserve.PART;
     }
 
-    /** A source does not answer, has lost its vote or its store, or its records cannot be stored. */
+    default void store(final LocalStore store, final PeerEntry entry, final ReplySink sink) {
+        store.put(entry, reserve(), sink);
+    }
+
+    /** A repair counts and logs its writes itself. */
+    default boolean isRepair() {
+        return false;
+    }
+
+    /** A source does not answer, or has lost its vote or its store. */
     void onFailure(String member, String problem);
+
+    /** The records of a source cannot be stored. */
+    default void onStoreRefuses(final String member, final String problem) {
+        onFailure(member, problem);
+    }
 
     /** Everything that a source can read has been pulled from it. */
     void onPulled(String member);

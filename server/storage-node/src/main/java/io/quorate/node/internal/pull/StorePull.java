@@ -10,6 +10,7 @@ import io.quorate.node.internal.pull.PullTask.Step;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.InFlight;
 import io.quorate.node.internal.store.LocalStore;
+import io.quorate.node.internal.store.PullCounts;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.StoreRecord;
@@ -39,17 +40,13 @@ public final class StorePull {
     /** Ranges in flight at a time, so that both disks and the network work in parallel. */
     public static final int LANES = 4;
 
+    static final long RETRY_NS = 100_000_000;
+    static final int MAX_TRIES = 50;
+
     private static final Logger LOG = LoggerFactory.getLogger(StorePull.class);
     /** Small, because clients wait while a node encodes or commits a page. */
     private static final int PAGE_KEYS = 250;
 
-    private static final int BYTES_PER_KEY = 32;
-    /** A comparison is throttled to this multiple of its duration, so that it keeps neither disk nor processor busy. */
-    private static final int COMPARE_SHARE = 6;
-
-    private static final long MIN_COMPARE_NS = 2_000_000;
-    private static final long RETRY_NS = 100_000_000;
-    private static final int MAX_TRIES = 50;
     private static final double NS_PER_SECOND = 1e9;
     private static final int PERCENT = 100;
     private static final int PERCENT_PER_MESSAGE = 10;
@@ -59,12 +56,10 @@ public final class StorePull {
     private final Peers peers;
     private final StoreRecord source;
     private final @Nullable HashTree tree;
-    private final long bytesPerSecond;
+    private final Throttle throttle;
     private final Deque<PullTask> tasks = new ArrayDeque<>();
     /** The steps in flight. After a broken connection a request may be in flight twice; only answers to these count. */
     private final List<Lane> lanes = new ArrayList<>();
-    /** When the throttle has been paid for the work of all lanes so far. */
-    private long throttledUntilNs;
     /**
      * Whether the last fine comparison found differences in most parts. Then it is faster to read the next ones at
      * once.
@@ -79,6 +74,7 @@ public final class StorePull {
     private final List<Range> gaps = new ArrayList<>();
 
     private long keyCount;
+    private long workNs;
     private int loggedPercent;
     /** How often a page could not be stored. */
     private int refusedPages;
@@ -101,8 +97,7 @@ public final class StorePull {
         this.peers = peers;
         this.source = source;
         this.tree = tree;
-        this.bytesPerSecond = bytesPerSecond;
-        this.throttledUntilNs = peers.nowNs();
+        this.throttle = new Throttle(bytesPerSecond, peers.nowNs());
         push(
                 tree == null
                         ? forAllLanes(ranges).stream()
@@ -135,6 +130,11 @@ public final class StorePull {
     /** The ranges that are missing, because they are damaged at the source. */
     public List<Range> gaps() {
         return gaps;
+    }
+
+    /** An estimate of the processor time that it has taken. */
+    long workNs() {
+        return workNs;
     }
 
     /** An estimate from the share of tokens that is done, because nobody has counted the keys. */
@@ -176,26 +176,20 @@ public final class StorePull {
             lane.begin();
         }
         if (lanes.isEmpty()) {
-            LOG.info("pulled {} keys from {}", keyCount, source.member());
+            if (!puller.isRepair()) {
+                LOG.info("pulled {} keys from {}", keyCount, source.member());
+            }
             puller.onPulled(source.member());
         }
     }
 
     private void reportProgress() {
         final int percent = percent();
-        if (keyCount > 0 && percent >= loggedPercent + PERCENT_PER_MESSAGE) {
+        if (keyCount > 0 && !puller.isRepair() && percent >= loggedPercent + PERCENT_PER_MESSAGE) {
             loggedPercent = percent;
             LOG.info("{} {}", store.config().selfName(), progress());
         }
         puller.onProgress();
-    }
-
-    private static long bytesOf(final List<PeerEntry> entries) {
-        long bytes = 0;
-        for (final PeerEntry entry : entries) {
-            bytes += BYTES_PER_KEY + entry.key().length + entry.value().length;
-        }
-        return bytes;
     }
 
     /** One step of one task: a request, its answer, and the pause for the throttle. */
@@ -220,6 +214,7 @@ public final class StorePull {
                         case FEW -> mostlyDiffers ? null : RangeComparison.ofKeys(store, peers::nowNs, task);
                         case READ -> null;
                     };
+            workNs += peers.nowNs() - beganNs + Throttle.CALL_WORK_NS;
             if (comparison == null) {
                 read();
             } else {
@@ -255,7 +250,7 @@ public final class StorePull {
         }
 
         private void compare(final RangeComparison comparison) {
-            final long costNs = Math.max(MIN_COMPARE_NS, COMPARE_SHARE * (peers.nowNs() - beganNs));
+            final long costNs = Throttle.costOfComparing(peers.nowNs() - beganNs);
             store.pulls().add(0, comparison.byteCount());
             final PeerRequest request = new PeerRequest.Comparison(
                     puller.epochOfSources(),
@@ -316,7 +311,7 @@ public final class StorePull {
 
         /** A page counts when all of it is durable. */
         private void storePage(final PeerAnswer page, final InFlight.Group inFlight) {
-            final long bytes = bytesOf(page.entries());
+            final long bytes = PullCounts.bytesOf(page.entries());
             store.pulls().begin();
             inFlight.extend();
             // A release without a history has only plain keys. Here, one with a reserved name would pass for an atomic
@@ -326,8 +321,8 @@ public final class StorePull {
                     : page.entries().stream()
                             .filter(entry -> !AtomicNames.isReserved(entry.key(), 0, entry.key().length))
                             .toList();
-            StoreTally.run(entries, (entry, sink) -> store.put(entry, puller.reserve(), sink), tally -> {
-                store.pulls().add(tally.changedCount(), bytes);
+            StoreTally.run(entries, (entry, sink) -> puller.store(store, entry, sink), tally -> {
+                store.pulls().add(puller.isRepair() ? 0 : tally.changedCount(), bytes);
                 store.pulls().end();
                 inFlight.leave();
                 peers.after(0, () -> onStored(page, bytes, tally));
@@ -338,7 +333,7 @@ public final class StorePull {
             if (!isWanted()) {
                 return;
             }
-            final long costNs = (long) (bytes * NS_PER_SECOND / bytesPerSecond);
+            final long costNs = throttle.costOfBytes(bytes);
             final int refusedCount = tally.refusedCount();
             if (refusedCount == 0 || (refusedCount == tally.damagedCount() && puller.skipsDamaged(refusedCount))) {
                 keyCount += page.entries().size();
@@ -351,14 +346,11 @@ public final class StorePull {
                         refusedCount,
                         page.entries().size(),
                         source.member());
-                puller.onFailure(
+                puller.onStoreRefuses(
                         source.member(),
                         tally.damagedCount() > 0
                                 ? "records of this node are damaged: start it on an empty directory"
-                                : "this node cannot store its keys"
-                                        + (store.isNearlyFull()
-                                                ? ", since it is full: delete keys, or give it more space"
-                                                : ""));
+                                : store.whyItRefuses());
             }
         }
 
@@ -374,8 +366,7 @@ public final class StorePull {
             isDone = true;
             tokensLeft -= task.range().tokenCount();
             push(left);
-            throttledUntilNs = (throttledUntilNs - beganNs > 0 ? throttledUntilNs : beganNs) + costNs;
-            peers.after(Math.max(0, throttledUntilNs - peers.nowNs()), () -> {
+            peers.after(throttle.pauseAfter(beganNs, costNs, peers.nowNs()), () -> {
                 if (isWanted()) {
                     lanes.remove(this);
                     reportProgress();

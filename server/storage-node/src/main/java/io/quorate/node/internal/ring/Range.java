@@ -3,9 +3,11 @@ package io.quorate.node.internal.ring;
 import io.quorate.node.RingPlace;
 import io.quorate.ring.RingSnapshot;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A range of the ring.
@@ -56,6 +58,20 @@ public record Range(byte[] start, byte[] end) {
 
     public long lastToken() {
         return end.length == 0 ? -1 : RingPlace.tokenOf(end) - 1;
+    }
+
+    /** Like {@link #lastToken}, for a range that may end among the keys of a token. */
+    public long tokenOfLastPlace() {
+        return end.length > Long.BYTES ? RingPlace.tokenOf(end) : lastToken();
+    }
+
+    /** The places that are in both ranges; null if there are none. */
+    public @Nullable Range overlap(final Range other) {
+        final byte[] from = Arrays.compareUnsigned(start, other.start) > 0 ? start : other.start;
+        final byte[] to = end.length > 0 && (other.end.length == 0 || Arrays.compareUnsigned(end, other.end) < 0)
+                ? end
+                : other.end;
+        return to.length > 0 && Arrays.compareUnsigned(from, to) >= 0 ? null : new Range(from, to);
     }
 
     /** For operators: the first and the last token. */

@@ -15,7 +15,7 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,7 @@ public final class LocalStore {
         void write(ReplicaRequest request, Reserve reserve, ReplySink sink);
     }
 
-    private static final int MAX_PAGE_BYTES = 256 << 10;
+    static final int MAX_PAGE_BYTES = 256 << 10;
 
     private final NodeConfig config;
     private final StorageEngine engine;
@@ -42,6 +42,7 @@ public final class LocalStore {
     private final DueRecords due;
     private final PeerClocks clocks;
     private final PullCounts pulls = new PullCounts();
+    private final RepairClock repairClock;
     private volatile boolean closed;
     private volatile @Nullable Long overloadedNs;
     private volatile @Nullable String purgeObstacle;
@@ -54,6 +55,7 @@ public final class LocalStore {
         this.ballots = new BallotFloor(config.tombstoneGraceMs(), env);
         this.grace = new TombstoneGrace(config.tombstoneGraceMs(), ballots, env);
         this.clocks = new PeerClocks(config.maxAheadMs(), env);
+        this.repairClock = new RepairClock(env::nowNs);
         this.due = new DueRecords(config.placement().hash());
     }
 
@@ -94,8 +96,18 @@ public final class LocalStore {
         return pulls;
     }
 
+    public RepairClock repairClock() {
+        return repairClock;
+    }
+
     public boolean isNearlyFull() {
         return SpaceFigures.of(engine, null).isNearlyFull();
+    }
+
+    /** For operators, once the engine keeps refusing pulled records. */
+    public String whyItRefuses() {
+        return "this node cannot store its keys"
+                + (isNearlyFull() ? ", since it is full: delete keys, or give it more space" : "");
     }
 
     /** What keeps dead atomic keys from being purged, such as "10.0.0.5:7001 does not answer"; null if nothing does. */
@@ -148,13 +160,22 @@ public final class LocalStore {
             if (bytes[0] > MAX_PAGE_BYTES) {
                 return false;
             }
-            final byte[] value = new byte[entry.valueLength()];
-            entry.bytes().get(entry.valueOffset(), value);
-            final boolean tombstone = entry.result() == ReplicaReply.TOMBSTONE;
-            entries.add(new PeerEntry(key.clone(), tombstone, entry.timestamp(), entry.writerId(), value));
+            final byte[] value = valueOf(entry);
+            entries.add(entryOf(key, entry, value));
             bytes[0] += key.length + value.length;
             return true;
         });
+    }
+
+    static byte[] valueOf(final ReplicaReply record) {
+        final byte[] value = new byte[record.valueLength()];
+        record.bytes().get(record.valueOffset(), value);
+        return value;
+    }
+
+    static PeerEntry entryOf(final byte[] key, final ReplicaReply record, final byte[] value) {
+        return new PeerEntry(
+                key.clone(), record.result() == ReplicaReply.TOMBSTONE, record.timestamp(), record.writerId(), value);
     }
 
     public boolean mayHaveAtomicKeys() {
@@ -229,9 +250,17 @@ public final class LocalStore {
         write(entry, StorageEngine.FLAG_FORGET, Reserve.ALL, sink);
     }
 
-    /** Drops keys, unless they have other versions by now. The callback gets the number that are gone. */
-    public void dropAll(final List<PeerEntry> keys, final IntConsumer callback) {
-        StoreTally.run(keys, this::drop, tally -> callback.accept(tally.changedCount()));
+    /**
+     * Drops keys, unless they have other versions by now. A page that is in flight may hold a deleted value, which must still meet its
+     * tombstone. So tombstones wait for those pages.
+     */
+    public void dropAll(final List<PeerEntry> keys, final Consumer<StoreTally> callback) {
+        final Runnable dropNow = () -> StoreTally.run(keys, this::drop, callback);
+        if (keys.stream().anyMatch(PeerEntry::tombstone)) {
+            pulls.pages().afterCurrent(dropNow);
+        } else {
+            dropNow.run();
+        }
     }
 
     private void write(final PeerEntry entry, final int flags, final Reserve reserve, final ReplySink sink) {

@@ -1,22 +1,40 @@
 package io.quorate.node.internal.store;
 
+import io.quorate.node.PeerEntry;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts the running pulls of a node, and what all its pulls have transferred. Thread-safe. */
 public final class PullCounts {
+    /** What a record costs beside its key and value. */
+    private static final int BYTES_PER_KEY = 32;
+
     private final AtomicInteger underWay = new AtomicInteger();
     private final AtomicLong writeCount = new AtomicLong();
     private final AtomicLong byteCount = new AtomicLong();
 
     private final InFlight pages = new InFlight();
 
+    /** The epochs of the comparisons that may have a page in flight. */
+    private final Queue<Long> repairEpochs = new ConcurrentLinkedQueue<>();
+
+    public static long bytesOf(final List<PeerEntry> entries) {
+        long bytes = 0;
+        for (final PeerEntry entry : entries) {
+            bytes += BYTES_PER_KEY + entry.key().length + entry.value().length;
+        }
+        return bytes;
+    }
+
     /** The pages of pulls, from their request until they are stored. */
     public InFlight pages() {
         return pages;
     }
 
-    /** A pull begins, or a page of one is being stored. */
+    /** An import begins, or a page of a {@code StorePull} is being stored. */
     public void begin() {
         underWay.incrementAndGet();
     }
@@ -25,9 +43,20 @@ public final class PullCounts {
         underWay.decrementAndGet();
     }
 
-    /** Whether old versions may be in flight to this store. */
-    public boolean isPulling() {
-        return underWay.get() > 0;
+    public void beginRepair(final long epoch) {
+        repairEpochs.add(epoch);
+    }
+
+    public void endRepair(final long epoch) {
+        pages.afterCurrent(() -> repairEpochs.remove(epoch));
+    }
+
+    /**
+     * Whether old versions may be in flight that no tombstone of this store would meet. A comparison in the ring that the node serves does not
+     * count: it fetches only keys of which the node is a replica, and their tombstones wait for its pages.
+     */
+    public boolean isPulling(final long servedEpoch) {
+        return underWay.get() > 0 || repairEpochs.stream().anyMatch(epoch -> epoch != servedEpoch);
     }
 
     public void add(final long writes, final long bytes) {

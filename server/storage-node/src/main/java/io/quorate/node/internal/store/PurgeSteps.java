@@ -74,9 +74,8 @@ public final class PurgeSteps {
                 upTo(floor, tombstones), (tombstone, sink) -> store.put(tombstone, Reserve.ALL, sink), tally -> {});
     }
 
-    /** A page that was requested before the confirmation may hold a deleted value. So it must still meet the tombstone. */
     public void drop(final List<PeerEntry> records, final long floor, final Consumer<StoreTally> then) {
-        store.pulls().pages().afterCurrent(() -> StoreTally.run(upTo(floor, records), store::drop, then));
+        store.dropAll(upTo(floor, records), then);
     }
 
     private static List<PeerEntry> upTo(final long floor, final List<PeerEntry> records) {

@@ -13,12 +13,14 @@ public final class TreeLeaves {
     private static final int LEAF_BITS = 18;
 
     public static final int COUNT = 1 << LEAF_BITS;
-    private static final int SHIFT = Long.SIZE - LEAF_BITS;
+
+    /** A leaf covers two to this power of tokens. */
+    public static final int TOKEN_BITS = Long.SIZE - LEAF_BITS;
 
     private TreeLeaves() {}
 
     public static int leafOf(final long token) {
-        return (int) (token >>> SHIFT);
+        return (int) (token >>> TOKEN_BITS);
     }
 
     /** How many whole leaves a range has. */
@@ -37,14 +39,29 @@ public final class TreeLeaves {
     }
 
     public static int firstLeaf(final Range range) {
-        return range.firstToken() == 0 ? 0 : (int) ((range.firstToken() - 1) >>> SHIFT) + 1;
+        return firstLeafFrom(range.firstToken());
+    }
+
+    /** The first leaf that has no lower token. */
+    public static int firstLeafFrom(final long token) {
+        return token == 0 ? 0 : leafOf(token - 1) + 1;
     }
 
     public static int endLeaf(final Range range) {
-        return range.end().length == 0 ? COUNT : (int) (RingPlace.tokenOf(range.end()) >>> SHIFT);
+        return range.end().length == 0 ? COUNT : leafOf(RingPlace.tokenOf(range.end()));
+    }
+
+    /** The first leaf that has a higher token. */
+    public static int endLeafUpTo(final long token) {
+        return token == -1 ? COUNT : leafOf(token + 1);
+    }
+
+    /** It wraps around to 0 for {@link #COUNT}. */
+    static long firstTokenOf(final int leaf) {
+        return (long) leaf << TOKEN_BITS;
     }
 
     private static byte[] placeOf(final int leaf) {
-        return leaf == COUNT ? Range.ALL.end() : RingPlace.of((long) leaf << SHIFT);
+        return leaf == COUNT ? Range.ALL.end() : RingPlace.of(firstTokenOf(leaf));
     }
 }

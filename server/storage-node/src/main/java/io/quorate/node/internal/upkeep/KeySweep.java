@@ -49,6 +49,16 @@ public final class KeySweep {
             return new PeerRequest.LookUp(epochOfMembers(), keys);
         }
 
+        /** Whether pages are read with their values, and so are bounded in bytes too. */
+        default boolean isPacedByBytes() {
+            return false;
+        }
+
+        /** How long to pause after a page, beside the pause for the keys that it drops. */
+        default long pauseAfterNs(final List<PeerEntry> page) {
+            return 0;
+        }
+
         /** Whether a record may be dropped if the peers confirm it. */
         boolean isCandidate(PeerEntry own);
 
@@ -94,6 +104,7 @@ public final class KeySweep {
     private int position;
 
     private byte @Nullable [] from;
+    private long readingPauseNs;
     private boolean hadCandidates;
     private long droppedCount;
     private boolean isStopped;
@@ -160,12 +171,16 @@ public final class KeySweep {
     private boolean beginPage(final byte[] start, final List<String> members) {
         final long endToken = position == ring.tokenCount() ? 0 : ring.token(position) + 1;
         final PageReader.Page page = new PageReader(store)
-                .read(new Range(start, endToken == 0 ? NO_END : RingPlace.of(endToken)), PAGE_KEYS, false);
+                .read(
+                        new Range(start, endToken == 0 ? NO_END : RingPlace.of(endToken)),
+                        PAGE_KEYS,
+                        rules.isPacedByBytes());
         final List<PeerEntry> keys = new ArrayList<>(page.entries());
         final byte[] next = page.next();
         if (keys.isEmpty() && next == null) {
             return false;
         }
+        readingPauseNs = rules.pauseAfterNs(page.entries());
         keys.removeIf(own -> !rules.isCandidate(own));
         hadCandidates |= !keys.isEmpty();
         rules.onCandidates(keys);
@@ -221,7 +236,9 @@ public final class KeySweep {
         isDropping = true;
         store.dropAll(
                 keys,
-                count -> peers.after(PAUSE_PER_PAGE_NS + keys.size() * PAUSE_PER_KEY_NS, () -> onDropped(count, next)));
+                tally -> peers.after(
+                        PAUSE_PER_PAGE_NS + readingPauseNs + keys.size() * PAUSE_PER_KEY_NS,
+                        () -> onDropped(tally.changedCount(), next)));
     }
 
     private void onDropped(final int count, final byte @Nullable [] next) {

@@ -1,48 +1,47 @@
 package io.quorate.node.internal.upkeep;
 
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerNetwork;
 import io.quorate.node.RepairScope;
 import io.quorate.node.RepairState;
-import io.quorate.node.Reserve;
 import io.quorate.node.SyncOptions;
-import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.peer.Peers;
-import io.quorate.node.internal.pull.Puller;
-import io.quorate.node.internal.pull.StorePull;
+import io.quorate.node.internal.pull.ReplicaComparison;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.Range;
+import io.quorate.node.internal.store.KeyDensity;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Anti-entropy: gets a store the writes that it has missed, even of keys that nobody reads. Soon after the start, and
- * then periodically, it pulls what differs from one replica after the other.
+ * Anti-entropy: gets a store the writes that it has missed, even of keys that nobody reads. About once a minute it runs a
+ * <em>comparison</em> with all peers. A <em>repair</em> is a comparison whose result operators can ask for, and which the sweep of
+ * tombstones follows. One runs after the start, after each repair interval, and on request.
  *
  * <p><b>Why it is safe.</b> Like read repair, it copies a version from one replica to another, which keeps the higher
  * version.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
-final class ReplicaRepair implements Puller {
+final class ReplicaRepair {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepair.class);
-    private static final long FIRST_AFTER_NS = 60_000_000_000L;
-    private static final long CALM_NS = 60_000_000_000L;
+    private static final long USUAL_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long CALM_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long MAX_POSTPONEMENT_NS = 10 * CALM_NS;
-    /**
-     * The purge waits for busy or unreachable peers for at most this fraction of the repair interval: an hour a day.
-     */
-    private static final int PURGE_SHARE = 24;
+
+    /** An overload delays a comparison by at most this fraction of the repair interval. */
+    private static final int POSTPONEMENT_SHARE = 24;
+
+    /** A comparison is overdue so many usual pauses after its time. That leaves room for the longest postponement. */
+    private static final int PAUSES_UNTIL_OVERDUE = 14;
 
     private final LocalStore store;
     private final NodeRing nodeRing;
@@ -51,169 +50,201 @@ final class ReplicaRepair implements Puller {
     private final Peers peers;
     private final SyncOptions options;
     private final TombstonePurge purge;
-    /** The peers that this repair has yet to compare with. */
-    private final Deque<String> members = new ArrayDeque<>();
+    private final ComparisonBudget budget;
+    private final long usualPauseNs;
 
-    /** The peers that it could not compare with. */
-    private final List<String> skipped = new ArrayList<>();
+    private @Nullable RepairRound round;
 
-    private @Nullable StorePull pull;
-
-    private RepairScope scope = RepairScope.DEFAULT;
-    private long writesBefore;
-    private long bytesBefore;
-    private long damagedCount;
-    /** When the next repair of the whole ring is due. */
+    /** When the next repair of the whole ring is due, unless a sweep is running. */
     private long dueNs;
 
-    /** For how long overloads have delayed the next full repair. */
+    /** For how long overloads have delayed the next comparison. */
     private long postponedNs;
-    /** Counts the stops, so that timers from before a stop do nothing. */
+
+    /** Rises whenever the pending timer must do nothing. */
     private int scheduleCount;
 
-    private volatile RepairState state = new RepairState(0, false, scope, 0, 0, 0, List.of());
+    /** So that a lasting fault is logged once, and not every minute. */
+    private Map<String, String> lastSkipped = Map.of();
+
+    private volatile RepairState state = new RepairState(0, false, RepairScope.DEFAULT, 0, 0, 0, List.of());
 
     ReplicaRepair(
             final LocalStore store,
             final NodeRing nodeRing,
             final StoreRoster roster,
-            final StoreHistory history,
+            final TombstonePurge purge,
             final CurrentRing ring,
             final Peers peers,
             final SyncOptions options) {
         this.store = store;
         this.nodeRing = nodeRing;
         this.roster = roster;
+        this.purge = purge;
         this.ring = ring;
         this.peers = peers;
         this.options = options;
+        this.budget = new ComparisonBudget(peers.nowNs());
+        this.usualPauseNs = Math.min(options.repairEveryNs(), USUAL_PAUSE_NS);
         this.dueNs = peers.nowNs();
-        this.purge = new TombstonePurge(store, roster, history, ring, peers);
     }
 
     RepairState state() {
         return state;
     }
 
-    /** Starts a repair, unless one is running or members are changing. */
-    void beginNow(final RepairScope wanted) {
+    /** Starts a repair, unless one is running or members are changing. A running comparison gives way, and a sweep goes on. */
+    void beginNow(final RepairScope scope) {
         if (!state.isRunning() && !ring.isChanging()) {
-            stop();
-            run(wanted);
+            stopComparing();
+            run(scope, true);
         }
     }
 
-    /** Schedules the periodic repairs. Does nothing while members change, because they pull from each other then. */
+    /** Schedules the comparisons. Does nothing while members change, because they pull from each other then. */
     void begin() {
         stop();
         if (!ring.isChanging()) {
-            schedule(Math.min(options.repairEveryNs(), FIRST_AFTER_NS));
+            dueNs = peers.nowNs();
+            expectAfter(usualPauseNs);
+            schedule(usualPauseNs);
         }
     }
 
     void stop() {
-        scheduleCount++;
+        stopComparing();
         purge.stop();
-        setPull(null);
+        store.repairClock().clear();
+    }
+
+    private void stopComparing() {
+        scheduleCount++;
+        if (round != null) {
+            round.stop();
+            round = null;
+        }
         setRunning(false);
     }
 
-    /** The node counts as pulling for as long as there is a pull, because a page of it may be in flight. */
-    private void setPull(final @Nullable StorePull next) {
-        if (next != null && pull == null) {
-            store.pulls().begin();
-        } else if (next == null && pull != null) {
-            store.pulls().end();
-        }
-        pull = next;
+    private boolean isScheduled() {
+        return options.repairEveryNs() != SyncOptions.NEVER;
     }
 
-    /** A repair takes capacity from all replicas, so it lets an overload pass first. */
+    private void expectAfter(final long pauseNs) {
+        if (isScheduled()) {
+            store.repairClock().expectWithin(pauseNs + Math.max(USUAL_PAUSE_NS, PAUSES_UNTIL_OVERDUE * usualPauseNs));
+        }
+    }
+
     private void schedule(final long afterNs) {
         final int scheduledAs = scheduleCount;
-        if (options.repairEveryNs() == SyncOptions.NEVER) {
-            return;
+        if (isScheduled()) {
+            peers.after(afterNs, () -> {
+                if (scheduledAs == scheduleCount) {
+                    runWhenCalm();
+                }
+            });
         }
-        dueNs = peers.nowNs() + afterNs;
-        peers.after(afterNs, () -> {
-            if (scheduledAs != scheduleCount) {
-                return;
-            }
-            final long longestNs = Math.min(MAX_POSTPONEMENT_NS, options.repairEveryNs() / PURGE_SHARE);
-            if (postponedNs + CALM_NS <= longestNs && store.wasOverloadedWithin(CALM_NS)) {
-                postponedNs += CALM_NS;
-                schedule(CALM_NS);
-            } else {
-                run(RepairScope.DEFAULT);
+    }
+
+    /** A comparison takes capacity from all replicas, so it lets an overload pass first. */
+    private void runWhenCalm() {
+        final long longestNs = Math.min(MAX_POSTPONEMENT_NS, options.repairEveryNs() / POSTPONEMENT_SHARE);
+        if (postponedNs + CALM_NS <= longestNs && store.wasOverloadedWithin(CALM_NS)) {
+            postponedNs += CALM_NS;
+            schedule(CALM_NS);
+        } else {
+            postponedNs = 0;
+            run(RepairScope.DEFAULT, !purge.isRunning() && peers.nowNs() - dueNs >= 0);
+        }
+    }
+
+    private void run(final RepairScope scope, final boolean isRepair) {
+        setRunning(isRepair);
+        final RepairRound next = new RepairRound(
+                store,
+                peers,
+                ring.epoch(),
+                ring.others(),
+                member -> planFor(member, scope),
+                ended -> onEnd(ended, scope));
+        round = next;
+        next.begin();
+    }
+
+    private ReplicaComparison.@Nullable Plan planFor(final String member, final RepairScope scope) {
+        final StoreRecord source = roster.of(member);
+        return source == null || nodeRing.standing() != Standing.VOTES
+                ? null
+                : new ReplicaComparison.Plan(
+                        source,
+                        ring.epoch(),
+                        rangeOf(scope).clip(ring.planForAllKeys().sharedWith(member)),
+                        scope.readsAll() ? null : store.engine().hashTree(),
+                        KeyDensity.of(store, ring.snapshot().nodeCount()),
+                        options.bytesPerSecond());
+    }
+
+    private void onEnd(final RepairRound ended, final RepairScope scope) {
+        round = null;
+        final boolean isRepair = state.isRunning();
+        final boolean isWholeRing = rangeOf(scope).isWholeRing();
+        // What an operator asks for is not charged, since it must not delay the comparisons.
+        final long owedNs = scope.equals(RepairScope.DEFAULT)
+                ? budget.pauseAfter(ended.tally().workNs(), ended.tally().missedCount(), peers.nowNs())
+                : 0;
+        final long pauseNs = Math.min(options.repairEveryNs(), Math.max(usualPauseNs, owedNs));
+        log(ended);
+        if (isWholeRing) {
+            noteAge(ended, pauseNs);
+        }
+        if (isRepair) {
+            report(ended, scope);
+        }
+        if (isRepair && isWholeRing) {
+            purge.run(() -> dueNs = peers.nowNs() + options.repairEveryNs());
+        }
+        schedule(pauseNs);
+    }
+
+    private void noteAge(final RepairRound ended, final long pauseNs) {
+        final String obstacle = ended.whyIncomplete();
+        if (obstacle == null) {
+            store.repairClock()
+                    .noteComplete(ended.beganNs(), List.copyOf(ended.skipped().keySet()));
+            expectAfter(pauseNs);
+        } else {
+            store.repairClock().noteObstacle(obstacle);
+        }
+    }
+
+    private void log(final RepairRound ended) {
+        ended.skipped().forEach((member, problem) -> {
+            if (state.isRunning() || !lastSkipped.containsKey(member)) {
+                LOG.warn("the repair skips {}: {}", member, problem);
             }
         });
+        lastSkipped = ended.skipped();
+        if (ended.tally().missedCount() > 0) {
+            LOG.info(
+                    "{} has pulled {} writes that it had missed",
+                    store.config().selfName(),
+                    ended.tally().missedCount());
+        }
     }
 
-    private void run(final RepairScope wanted) {
-        scope = wanted;
-        members.clear();
-        members.addAll(ring.others());
-        skipped.clear();
-        damagedCount = 0;
-        writesBefore = store.pulls().writeCount();
-        bytesBefore = store.pulls().byteCount();
-        setRunning(true);
-        nextMember();
-    }
-
-    private void nextMember() {
-        StorePull next = null;
-        while (next == null && !members.isEmpty()) {
-            final String member = members.remove();
-            final StoreRecord source = roster.of(member);
-            if (source != null && nodeRing.standing() == Standing.VOTES) {
-                next = new StorePull(
-                        this,
-                        store,
-                        peers,
-                        source,
-                        scopeRange().clip(ring.planForAllKeys().sharedWith(member)),
-                        scope.readsAll() ? null : store.engine().hashTree(),
-                        options.bytesPerSecond());
-            } else {
-                skipped.add(member);
-            }
-        }
-        setPull(next);
-        if (next != null) {
-            next.resume();
-            return;
-        }
+    private void report(final RepairRound ended, final RepairScope scope) {
         state = new RepairState(
                 state.endedCount() + 1,
                 false,
                 scope,
-                store.pulls().writeCount() - writesBefore,
-                store.pulls().byteCount() - bytesBefore,
-                damagedCount,
-                skipped);
-        if (!scopeRange().isWholeRing()) {
-            // Delay the next full repair, so that the operator who asked for this one can still read its result.
-            schedule(Math.max(Math.min(options.repairEveryNs(), FIRST_AFTER_NS), dueNs - peers.nowNs()));
-            return;
-        }
-        // A full repair stays due until the purge has ended too.
-        dueNs = peers.nowNs();
-        postponedNs = 0;
-        purge();
+                ended.tally().missedCount(),
+                ended.byteCount(),
+                ended.tally().damagedCount(),
+                List.copyOf(ended.skipped().keySet()));
     }
 
-    /** Only after the pulls: a pulled version may be older than a tombstone that is purged. */
-    private void purge() {
-        final int scheduledAs = scheduleCount;
-        purge.run(options.repairEveryNs() / PURGE_SHARE, () -> {
-            if (scheduledAs == scheduleCount) {
-                schedule(options.repairEveryNs());
-            }
-        });
-    }
-
-    private Range scopeRange() {
+    private static Range rangeOf(final RepairScope scope) {
         return Range.of(scope.firstToken(), scope.lastToken());
     }
 
@@ -227,53 +258,5 @@ final class ReplicaRepair implements Puller {
                 last.byteCount(),
                 last.damagedCount(),
                 last.skipped());
-    }
-
-    @Override
-    public long epochOfSources() {
-        return ring.snapshot().epoch();
-    }
-
-    /** A repair can wait, and would take the reserve for good. */
-    @Override
-    public Reserve reserve() {
-        return Reserve.NONE;
-    }
-
-    @Override
-    public boolean isCurrent(final StorePull other) {
-        return pull == other;
-    }
-
-    @Override
-    public boolean accepts(final PeerAnswer answer) {
-        return answer.ringEpoch() == epochOfSources();
-    }
-
-    /** Skips the peer until the next repair. */
-    @Override
-    public void onFailure(final String member, final String problem) {
-        LOG.warn("the repair skips {}: {}", member, problem);
-        skipped.add(member);
-        nextMember();
-    }
-
-    @Override
-    public void onPulled(final String member) {
-        if (pull != null && !pull.gaps().isEmpty()) {
-            skipped.add(member);
-        }
-        nextMember();
-    }
-
-    @Override
-    public void onProgress() {
-        // Nobody waits for a repair, so its progress is not reported.
-    }
-
-    @Override
-    public boolean skipsDamaged(final int keyCount) {
-        damagedCount += keyCount;
-        return true;
     }
 }

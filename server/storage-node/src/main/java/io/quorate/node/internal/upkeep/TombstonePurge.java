@@ -31,13 +31,12 @@ import org.slf4j.LoggerFactory;
  *   <li>A late write of a client. Nodes refuse versions that are older than half of the grace for keys that have no
  *       value ({@link StorageEngine#refusesLateValue}). An older tombstone is no better than none: it may have come
  *       late itself.
- *   <li>A pulled page that is still in flight. A node that pulls confirms and purges nothing
- *       ({@link PullCounts#isPulling}).
+ *   <li>A pulled page that is still in flight. A store keeps the tombstone until that page is stored ({@link LocalStore#dropAll}).
  *   <li>A store that was rolled back, or whose member had left. It learns from the cluster's history that tombstones
  *       have been purged, and discards the old values that its sources lack ({@code StaleRecords}).
  * </ul>
  *
- * <p>If a replica misses the request to purge, the next repair copies its tombstone back to the others, and a later
+ * <p>If a replica misses the request to purge, the next comparison copies its tombstone back to the others, and a later
  * purge removes it.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
@@ -45,47 +44,87 @@ import org.slf4j.LoggerFactory;
 final class TombstonePurge implements KeySweep.Rules {
     private static final Logger LOG = LoggerFactory.getLogger(TombstonePurge.class);
 
+    /** The sweep reads so many times as fast as a pull. */
+    private static final int PULL_RATES = 3;
+
+    /** It reads faster if it would otherwise take more than this fraction of the repair interval. */
+    private static final int READING_SHARE = 4;
+
+    /** It waits for busy or unreachable peers for at most this fraction of the repair interval: an hour a day. */
+    private static final int WAITING_SHARE = 24;
+
+    private static final double NS_PER_SECOND = 1e9;
+
     private final LocalStore store;
     private final StoreRoster roster;
     private final StoreHistory history;
     private final CurrentRing ring;
     private final Peers peers;
+    private final SyncOptions options;
     private @Nullable KeySweep sweep;
     private Runnable onEnded = () -> {};
-    private long deadlineNs;
+    private boolean isWantedAgain;
+    private long waitedNs;
 
     TombstonePurge(
             final LocalStore store,
             final StoreRoster roster,
             final StoreHistory history,
             final CurrentRing ring,
-            final Peers peers) {
+            final Peers peers,
+            final SyncOptions options) {
         this.store = store;
         this.roster = roster;
         this.history = history;
         this.ring = ring;
         this.peers = peers;
+        this.options = options;
     }
 
     /**
-     * Sweeps all tombstones once, then runs the callback. Waits at most {@code maxWaitNs} for peers that cannot answer.
+     * Sweeps all tombstones once, then runs the callback. A running sweep ends first: if it started over, frequent repairs would keep it from
+     * ever reaching the last keys.
      */
-    void run(final long maxWaitNs, final Runnable callback) {
+    void run(final Runnable callback) {
+        onEnded = callback;
         if (!store.grace().isFinite()) {
             callback.run();
-            return;
+        } else if (isRunning()) {
+            isWantedAgain = true;
+        } else {
+            isWantedAgain = false;
+            waitedNs = 0;
+            final KeySweep next = new KeySweep(store, peers, ring.snapshot(), this);
+            sweep = next;
+            next.run();
         }
-        onEnded = callback;
-        deadlineNs = peers.nowNs() + maxWaitNs;
-        final KeySweep next = new KeySweep(store, peers, ring.snapshot(), this);
-        sweep = next;
-        next.run();
+    }
+
+    boolean isRunning() {
+        return sweep != null;
     }
 
     void stop() {
         if (sweep != null) {
             sweep.stop(() -> {});
+            sweep = null;
         }
+    }
+
+    @Override
+    public boolean isPacedByBytes() {
+        return true;
+    }
+
+    /** A store that is nearly full needs the space of its tombstones at once. */
+    @Override
+    public long pauseAfterNs(final List<PeerEntry> page) {
+        final double byRateNs = PullCounts.bytesOf(page) * NS_PER_SECOND / PULL_RATES / options.bytesPerSecond();
+        final double shareOfKeys =
+                (double) page.size() / Math.max(1, store.engine().entryCount());
+        return store.isNearlyFull()
+                ? 0
+                : (long) Math.min(byRateNs, shareOfKeys * options.repairEveryNs() / READING_SHARE);
     }
 
     @Override
@@ -141,7 +180,7 @@ final class TombstonePurge implements KeySweep.Rules {
         final PeerRequest purge = new PeerRequest.PurgeTombstones(ring.epoch(), List.copyOf(keys));
         for (final String member : ring.others()) {
             if (isReplica(member, slot)) {
-                // A failure is harmless: the next repair brings the tombstones back, and a later purge removes them.
+                // A failure is harmless: a comparison brings the tombstones back, and a later purge removes them.
                 peers.call(
                         member,
                         purge,
@@ -154,7 +193,8 @@ final class TombstonePurge implements KeySweep.Rules {
 
     @Override
     public long retryAfterNs(final String member, final @Nullable PeerAnswer answer) {
-        return deadlineNs - peers.nowNs() > KeySweep.RETRY_NS ? KeySweep.RETRY_NS : SyncOptions.NEVER;
+        waitedNs += KeySweep.RETRY_NS;
+        return waitedNs < options.repairEveryNs() / WAITING_SHARE ? KeySweep.RETRY_NS : SyncOptions.NEVER;
     }
 
     @Override
@@ -162,6 +202,11 @@ final class TombstonePurge implements KeySweep.Rules {
         if (droppedCount > 0) {
             LOG.info("{} has purged {} old tombstones", roster.self().member(), droppedCount);
         }
-        onEnded.run();
+        sweep = null;
+        if (isWantedAgain) {
+            run(onEnded);
+        } else {
+            onEnded.run();
+        }
     }
 }

@@ -35,7 +35,14 @@ public final class Upkeep {
             final Peers peers,
             final SyncOptions options) {
         this.reclaim = new KeyReclaim(store, nodeRing, roster, ring, peers, options.reclaimAfterNs());
-        this.repair = new ReplicaRepair(store, nodeRing, roster, history, ring, peers, options);
+        this.repair = new ReplicaRepair(
+                store,
+                nodeRing,
+                roster,
+                new TombstonePurge(store, roster, history, ring, peers, options),
+                ring,
+                peers,
+                options);
         this.cleanup = new Cleanup(store, history, ring, peers, options.repairEveryNs());
         this.move = new RingMove(roster, history, ring, store, peers, options, this::onAllKeys);
     }

@@ -194,6 +194,7 @@ public final class KvStoreMethods {
                     .setFloorLeadMs(storage.floorLeadMs())
                     .setMaxBehindMs(storage.maxBehindMs())
                     .setCondition(ConditionMessages.of(storage.condition()))
+                    .setRepairAge(ConditionMessages.of(storage.repairAge()))
                     .setCapabilities(Capabilities.QUORATE_NODE);
             for (final RingMember member : state.members()) {
                 out.putNodes(member.node().name(), member.active());

@@ -8,8 +8,10 @@ import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.PurgeStep;
 import io.quorate.node.RangeDigests;
+import io.quorate.node.RangeQuery;
 import io.quorate.node.RepairScope;
 import io.quorate.proto.v1.History;
+import io.quorate.proto.v1.PartDigests;
 import io.quorate.proto.v1.PeerInfo;
 import io.quorate.proto.v1.RepairedRange;
 import io.quorate.proto.v1.ScanEntry;
@@ -115,6 +117,12 @@ public final class StoreMessages {
             Arrays.stream(digests.digests()).forEach(out::addDigests);
             out.setDigestsOfTree(digests.ofTree());
         }
+        final RangeQuery ranges = call.ranges();
+        if (ranges != null) {
+            final io.quorate.proto.v1.RangeQuery.Builder query =
+                    out.getRangesBuilder().setPartBits(ranges.partBits()).setByTree(ranges.byTree());
+            Arrays.stream(ranges.bounds()).forEach(query::addBounds);
+        }
         return out.build();
     }
 
@@ -146,7 +154,20 @@ public final class StoreMessages {
                     case PURGE_STEP_STORE -> PurgeStep.STORE;
                     case PURGE_STEP_DROP -> PurgeStep.DROP;
                     default -> null;
-                });
+                },
+                request.hasRanges() ? of(request.getRanges()) : null);
+    }
+
+    private static RangeQuery of(final io.quorate.proto.v1.RangeQuery query) {
+        final long[] bounds = new long[query.getBoundsCount()];
+        Arrays.setAll(bounds, query::getBounds);
+        return new RangeQuery(bounds, query.getPartBits(), query.getByTree());
+    }
+
+    private static long[] of(final PartDigests told) {
+        final long[] digests = new long[told.getDigestsCount()];
+        Arrays.setAll(digests, told::getDigests);
+        return digests;
     }
 
     public static ScanResponse.Builder of(final PeerAnswer answer) {
@@ -168,6 +189,12 @@ public final class StoreMessages {
         final ClusterHistory history = answer.history();
         if (history != null) {
             peer.setHistory(of(history));
+        }
+        final long[] digests = answer.partDigests();
+        if (digests != null) {
+            final PartDigests.Builder told = PartDigests.newBuilder();
+            Arrays.stream(digests).forEach(told::addDigests);
+            peer.setPartDigests(told);
         }
         final StoreRecord remembered = answer.remembered();
         if (remembered != null) {
@@ -205,7 +232,8 @@ public final class StoreMessages {
                 peer.getFingerprint().isEmpty() ? null : peer.getFingerprint(),
                 peer.hasHistory() ? of(peer.getHistory()) : null,
                 peer.getWallMs(),
-                peer.getAtomicHorizonMs());
+                peer.getAtomicHorizonMs(),
+                peer.hasPartDigests() ? of(peer.getPartDigests()) : null);
     }
 
     public static RepairedRange of(final RepairScope scope) {

@@ -2,11 +2,12 @@ package io.quorate.transport.grpc.internal.wire;
 
 import io.quorate.internal.net.PeerText;
 import io.quorate.proto.kvstore.RingStateResponse;
+import io.quorate.ring.RepairAge;
 import io.quorate.ring.StoreCondition;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the condition of a node's store to its message and back. */
+/** Converts the condition of a node's store, and its repair age, to their messages and back. */
 public final class ConditionMessages {
     private ConditionMessages() {}
 
@@ -23,6 +24,24 @@ public final class ConditionMessages {
                 ? new StoreCondition(
                         textOf(told.getCondition().getStall()),
                         textOf(told.getCondition().getDamage()))
+                : null;
+    }
+
+    public static io.quorate.proto.v1.RepairAge of(final RepairAge age) {
+        final io.quorate.proto.v1.RepairAge.Builder out = io.quorate.proto.v1.RepairAge.newBuilder()
+                .addAllSkipped(age.skipped())
+                .setBehind(Objects.requireNonNullElse(age.behind(), ""));
+        return (age.ageMs() == RepairAge.UNKNOWN ? out : out.setAgeMs(age.ageMs())).build();
+    }
+
+    /** Null if the node is too old to tell. */
+    public static @Nullable RepairAge repairAgeIn(final RingStateResponse told) {
+        final io.quorate.proto.v1.RepairAge age = told.getRepairAge();
+        return told.hasRepairAge()
+                ? new RepairAge(
+                        age.hasAgeMs() ? age.getAgeMs() : RepairAge.UNKNOWN,
+                        age.getSkippedList().stream().map(PeerText::clean).toList(),
+                        textOf(age.getBehind()))
                 : null;
     }
 

@@ -59,8 +59,8 @@ public final class VoteOptions {
             paramLabel = "DURATION",
             converter = Durations.class,
             description =
-                    "How often the node compares its keys with the other replicas, and pulls the writes that it has"
-                            + " missed; 0s: never (default: 24h).")
+                    "How often the node looks for old tombstones to purge. It compares its keys with the other replicas and pulls missed writes"
+                            + " about once a minute, and at least this often; 0s: neither (default: 24h).")
     private @Nullable Duration repairEvery;
 
     @Option(

@@ -1,0 +1,90 @@
+package io.quorate.node.internal.pull;
+
+import io.quorate.node.NodeReply;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.ReplySink;
+import io.quorate.node.Reserve;
+import io.quorate.node.internal.store.LocalStore;
+import io.quorate.ring.AtomicNames;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.version.HybridLogicalClock;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one comparison with all peers has found, and what it has cost.
+ *
+ * <p><b>Threads.</b> That of the {@code PeerNetwork}, but writes end on any thread.
+ */
+public final class RepairTally {
+    /** How far a writer's clock may be ahead of the node's, for its write to count as in flight. */
+    private static final long CLOCK_LEAD_MS = 1_000;
+
+    private final LocalStore store;
+    private final long beganMs;
+    private final AtomicLong missedCount = new AtomicLong();
+    private long damagedCount;
+    private long workNs;
+
+    public RepairTally(final LocalStore store) {
+        this.store = store;
+        this.beganMs = store.wallMs();
+    }
+
+    /** Stores a pulled record, and counts it if the store had missed it. A repair can wait, and would take the reserve for good. */
+    void store(final PeerEntry entry, final ReplySink sink) {
+        final boolean isInFlight = isInFlight(entry);
+        store.put(entry, Reserve.NONE, new ReplySink() {
+            @Override
+            public void onReply(final NodeReply reply) {
+                if (reply.result() == ReplicaReply.STORED && !isInFlight && !isExpiry(entry, reply)) {
+                    missedCount.incrementAndGet();
+                    store.pulls().add(1, 0);
+                }
+                sink.onReply(reply);
+            }
+
+            @Override
+            public void onFailure(
+                    final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
+                sink.onFailure(reply, fate, code, detail);
+            }
+        });
+    }
+
+    /** A write that is younger than the comparison has probably only reached the peer first. */
+    private boolean isInFlight(final PeerEntry entry) {
+        final long writtenMs = HybridLogicalClock.wallMsOf(entry.timestamp());
+        return writtenMs >= beganMs && writtenMs <= store.wallMs() + CLOCK_LEAD_MS;
+    }
+
+    /** Each node replaces an expired value by itself, with a tombstone of the same timestamp. The peer has only been sooner. */
+    private static boolean isExpiry(final PeerEntry entry, final ReplicaReply stored) {
+        return entry.tombstone()
+                && stored.previous() == ReplicaReply.VALUE
+                && stored.previousTimestamp() == entry.timestamp()
+                && AtomicNames.isState(entry.key());
+    }
+
+    void addDamaged(final int keyCount) {
+        damagedCount += keyCount;
+    }
+
+    void addWork(final long tookNs) {
+        workNs += tookNs;
+    }
+
+    public long missedCount() {
+        return missedCount.get();
+    }
+
+    /** How often a record could not be replaced, because it is damaged. */
+    public long damagedCount() {
+        return damagedCount;
+    }
+
+    /** An estimate of this node's processor time. Its peers have spent about as much. */
+    public long workNs() {
+        return workNs;
+    }
+}

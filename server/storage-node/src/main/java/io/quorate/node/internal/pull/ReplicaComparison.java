@@ -1,0 +1,311 @@
+package io.quorate.node.internal.pull;
+
+import io.quorate.node.HashTree;
+import io.quorate.node.PeerAnswer;
+import io.quorate.node.PeerNetwork;
+import io.quorate.node.RingPlace;
+import io.quorate.node.internal.peer.PeerRequest;
+import io.quorate.node.internal.peer.Peers;
+import io.quorate.node.internal.ring.Range;
+import io.quorate.node.internal.ring.TokenRanges;
+import io.quorate.node.internal.store.InFlight;
+import io.quorate.node.internal.store.KeyDensity;
+import io.quorate.node.internal.store.LocalStore;
+import io.quorate.node.internal.store.PageReader;
+import io.quorate.node.internal.store.PartDigests;
+import io.quorate.node.internal.store.PullCounts;
+import io.quorate.node.internal.store.StoreTally;
+import io.quorate.node.internal.store.VersionPages;
+import io.quorate.ring.StoreRecord;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gets a store the records that one peer has and it lacks. It asks for digests from coarse to fine, many ranges per call. For the parts that
+ * still differ, it lists its own versions, and the peer answers with its newer records.
+ *
+ * <p><b>Why nothing is missed.</b> Every token is either in a part whose digests were equal, or in a page that was stored whole. The peer has
+ * read both after the comparison began, and the versions of a key only rise.
+ *
+ * <p><b>An older peer</b> takes these calls for others, and a peer can be downgraded between two calls. So only an answer that is marked as
+ * understood counts. After any other, an {@link OlderPeerPull} starts over.
+ *
+ * <p><b>Threads.</b> That of the {@link PeerNetwork}.
+ */
+public final class ReplicaComparison {
+
+    /**
+     * What is compared, and how.
+     *
+     * @param source the peer's store
+     * @param epoch of the ring that both must serve
+     * @param ranges of which both are replicas
+     * @param tree this store's; null to read every key
+     */
+    public record Plan(
+            StoreRecord source,
+            long epoch,
+            List<Range> ranges,
+            @Nullable HashTree tree,
+            KeyDensity density,
+            long bytesPerSecond) {}
+
+    private sealed interface Task {}
+
+    /** Ranges to compare in parts of two to the power of {@code bits} tokens. */
+    private record Compare(TokenRanges ranges, int bits, PartSizes sizes) implements Task {}
+
+    /** Ranges that differ, as far as they lie in the span. */
+    private record Fetch(TokenRanges ranges, Range span) implements Task {}
+
+    private final LocalStore store;
+    private final Peers peers;
+    private final Plan plan;
+    private final RepairTally tally;
+    private final ComparisonOwner owner;
+    private final Throttle throttle;
+    private final Deque<Task> tasks = new ArrayDeque<>();
+    private @Nullable OlderPeerPull fallback;
+    private int stepsInFlight;
+    private int failedPages;
+    private boolean isPeerDamaged;
+    private boolean hasEnded;
+
+    public ReplicaComparison(
+            final LocalStore store,
+            final Peers peers,
+            final Plan plan,
+            final RepairTally tally,
+            final ComparisonOwner owner) {
+        this.store = store;
+        this.peers = peers;
+        this.plan = plan;
+        this.tally = tally;
+        this.owner = owner;
+        this.throttle = new Throttle(plan.bytesPerSecond(), peers.nowNs());
+    }
+
+    /** A handshake comes first, since it has a short timeout. So a peer that is cut off holds up the others only briefly. */
+    public void begin() {
+        call(
+                new PeerRequest.Handshake(false),
+                answer -> {
+                    compareAll(TokenRanges.of(plan.ranges()), plan.tree() != null);
+                    fillLanes();
+                },
+                () -> {});
+    }
+
+    public void stop() {
+        hasEnded = true;
+        if (fallback != null) {
+            fallback.stop();
+        }
+    }
+
+    private void compareAll(final TokenRanges ranges, final boolean byTree) {
+        final PartSizes sizes = new PartSizes(plan.density(), byTree);
+        compareLater(ranges, sizes.coarsest(), sizes);
+    }
+
+    /** Tasks are added at the front. Working depth first keeps the queue short. */
+    private void compareLater(final TokenRanges ranges, final int bits, final PartSizes sizes) {
+        if (!ranges.isEmpty()) {
+            tasks.push(new Compare(ranges, bits, sizes));
+        }
+    }
+
+    private void fetchLater(final TokenRanges ranges, final byte @Nullable [] start, final byte[] end) {
+        if (start != null && ranges.countBefore(RingPlace.tokenOf(start)) < ranges.count()) {
+            tasks.push(new Fetch(ranges, new Range(start, end)));
+        }
+    }
+
+    private void fillLanes() {
+        while (stepsInFlight < StorePull.LANES && !tasks.isEmpty()) {
+            stepsInFlight++;
+            final Task task = tasks.pop();
+            if (task instanceof Compare compare) {
+                askForDigests(compare);
+            } else {
+                askForRecords((Fetch) task);
+            }
+        }
+        if (stepsInFlight == 0) {
+            end(() -> owner.onCompared(isPeerDamaged));
+        }
+    }
+
+    private void endStep(final long beganNs, final long costNs) {
+        peers.after(throttle.pauseAfter(beganNs, costNs, peers.nowNs()), () -> {
+            if (!hasEnded) {
+                stepsInFlight--;
+                fillLanes();
+            }
+        });
+    }
+
+    private void end(final Runnable last) {
+        if (!hasEnded) {
+            hasEnded = true;
+            last.run();
+        }
+    }
+
+    // ---- calls
+
+    /** {@code afterwards} runs in any case, also if the answer is not used. */
+    private void call(final PeerRequest request, final Consumer<PeerAnswer> onAnswer, final Runnable afterwards) {
+        tally.addWork(Throttle.CALL_WORK_NS);
+        peers.call(
+                plan.source().member(),
+                request,
+                answer -> {
+                    try {
+                        if (!hasEnded && isUsable(answer, request)) {
+                            onAnswer.accept(answer);
+                        }
+                    } finally {
+                        afterwards.run();
+                    }
+                },
+                problem -> {
+                    afterwards.run();
+                    end(() -> owner.onPeerUnfit(problem));
+                });
+    }
+
+    /** If not, the comparison has ended, or goes on as the pull for an older peer. */
+    private boolean isUsable(final PeerAnswer answer, final PeerRequest request) {
+        if (answer.ringEpoch() != plan.epoch()) {
+            end(() -> owner.onPeerUnfit("serves another ring"));
+        } else if (!plan.source().isSameStore(answer.self()) || !answer.votes() || !answer.knowsAsker()) {
+            end(() -> owner.onPeerUnfit("has no vote"));
+        } else if (answer.partDigests() == null && !(request instanceof PeerRequest.Handshake)) {
+            end(this::fallBack);
+        }
+        return !hasEnded;
+    }
+
+    private void fallBack() {
+        fallback = new OlderPeerPull(store, peers, plan, tally, owner);
+        fallback.begin();
+    }
+
+    // ---- digests
+
+    private void askForDigests(final Compare task) {
+        final long beganNs = peers.nowNs();
+        final TokenRanges parts = task.ranges().parts(task.bits(), task.sizes().partsPerCall(task.bits()));
+        final long lastToken = parts.last(parts.count() - 1);
+        final TokenRanges asked = task.ranges().within(0, lastToken);
+        compareLater(task.ranges().after(lastToken), task.bits(), task.sizes());
+        final PeerRequest request = new PeerRequest.Digests(
+                plan.epoch(), asked.toQuery(task.bits(), task.sizes().byTree()));
+        call(
+                request,
+                answer -> {
+                    final long[] theirs = Objects.requireNonNull(answer.partDigests());
+                    final long bytes = asked.byteCount() + (long) Long.BYTES * theirs.length;
+                    store.pulls().add(0, bytes);
+                    final long answeredNs = peers.nowNs();
+                    if (answer.isServed()) {
+                        compare(new Compare(asked, task.bits(), task.sizes()), theirs);
+                    } else if (task.sizes().byTree()) {
+                        compareAll(asked, false);
+                    } else {
+                        end(() -> owner.onPeerUnfit("refuses to compare"));
+                    }
+                    final long tookNs = peers.nowNs() - answeredNs;
+                    tally.addWork(tookNs);
+                    endStep(beganNs, Math.max(throttle.costOfBytes(bytes), Throttle.costOfComparing(tookNs)));
+                },
+                () -> {});
+    }
+
+    /** Either side may have digests for only the first parts. If there is none, the first part counts as different. */
+    private void compare(final Compare task, final long[] theirs) {
+        final PartSizes sizes = task.sizes();
+        final TokenRanges parts = task.ranges().parts(task.bits(), Math.max(1, theirs.length));
+        final long[] own = PartDigests.of(store, plan.density(), parts, sizes.byTree() ? plan.tree() : null);
+        final int knownCount = Math.min(own.length, theirs.length);
+        final int doneCount = Math.max(1, knownCount);
+        compareLater(task.ranges().after(parts.last(doneCount - 1)), task.bits(), sizes);
+        final TokenRanges.Builder differing = new TokenRanges.Builder();
+        for (int part = 0; part < doneCount; part++) {
+            if (part >= knownCount || own[part] != theirs[part]) {
+                differing.join(parts.first(part), parts.last(part));
+            }
+        }
+        if (sizes.isFinest(task.bits())) {
+            fetchLater(differing.build(), Range.ALL.start(), Range.ALL.end());
+        } else {
+            compareLater(differing.build(), sizes.finerThan(task.bits()), sizes);
+        }
+    }
+
+    // ---- records
+
+    private void askForRecords(final Fetch task) {
+        final long beganNs = peers.nowNs();
+        final PageReader.Page own = new VersionPages(store, plan.density()).listOwn(task.ranges(), task.span());
+        final long tookNs = peers.nowNs() - beganNs;
+        tally.addWork(tookNs);
+        final byte[] next = own.next();
+        fetchLater(task.ranges(), next, task.span().end());
+        final Range span = next == null ? task.span() : new Range(task.span().start(), next);
+        final Fetch asked = new Fetch(task.ranges().within(span.firstToken(), span.tokenOfLastPlace()), span);
+        if (asked.ranges().isEmpty()) {
+            endStep(beganNs, Throttle.costOfComparing(tookNs));
+            return;
+        }
+        final PeerRequest request = new PeerRequest.NewerRecords(
+                plan.epoch(), asked.ranges().toQuery(0, false), span, own.entries(), VersionPages.PAGE_KEYS);
+        final InFlight.Group inFlight = store.pulls().pages().enter();
+        call(
+                request,
+                page -> {
+                    final long bytes = asked.ranges().byteCount()
+                            + PullCounts.bytesOf(own.entries())
+                            + PullCounts.bytesOf(page.entries());
+                    store.pulls().add(0, bytes);
+                    final long costNs = Math.max(throttle.costOfBytes(bytes), Throttle.costOfComparing(tookNs));
+                    if (!page.isServed() || PeerAnswer.checksumOf(page.entries()) != page.checksum()) {
+                        retry(asked, beganNs, costNs, () -> owner.onPeerUnfit("sends damaged pages"));
+                        return;
+                    }
+                    inFlight.extend();
+                    StoreTally.run(page.entries(), tally::store, stored -> {
+                        inFlight.leave();
+                        peers.after(0, () -> onStored(asked, page, stored, beganNs, costNs));
+                    });
+                },
+                inFlight::leave);
+    }
+
+    /** A page counts when all of it is durable. */
+    private void onStored(
+            final Fetch asked, final PeerAnswer page, final StoreTally stored, final long beganNs, final long costNs) {
+        if (stored.refusedCount() > stored.damagedCount()) {
+            retry(asked, beganNs, costNs, () -> owner.onStoreRefuses(store.whyItRefuses()));
+            return;
+        }
+        tally.addDamaged(stored.damagedCount());
+        isPeerDamaged |= page.isDamaged();
+        fetchLater(asked.ranges(), page.next(), asked.span().end());
+        endStep(beganNs, costNs);
+    }
+
+    private void retry(final Fetch task, final long beganNs, final long costNs, final Runnable giveUp) {
+        if (++failedPages == StorePull.MAX_TRIES) {
+            end(giveUp);
+        } else {
+            tasks.push(task);
+            endStep(beganNs, Math.max(costNs, StorePull.RETRY_NS));
+        }
+    }
+}
