@@ -122,6 +122,13 @@ public final class NodeProcesses implements AutoCloseable {
         return linearizableClient(address(0));
     }
 
+    /** The same client, but one node is out of its reach: it dials the address of a fourth node instead, which must not run. */
+    public QuorateClientBuilder clientWithout(final int number) {
+        return client().transport(new ReroutedTransport(
+                NodeTransport.chosen().create(Duration.ofSeconds(60), null, null),
+                address -> address.equals(address(number)) ? address(COUNT) : address));
+    }
+
     static QuorateClientBuilder linearizableClient(final String target) {
         return client(target).consistency(Consistency.LINEARIZABLE).requestTimeout(Duration.ofSeconds(30));
     }

@@ -7,15 +7,20 @@ import io.quorate.transport.Encryption;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Dials the port of every node on one host, as if all names resolved to it. */
-record ReroutedTransport(Transport transport, String host) implements Transport {
+/** Dials nodes at other addresses. */
+record ReroutedTransport(Transport transport, UnaryOperator<String> route) implements Transport {
+
+    /** Dials the port of every node on one host, as if all names resolved to it. */
+    ReroutedTransport(final Transport transport, final String host) {
+        this(transport, address -> host + ':' + HostPort.parse(address).port());
+    }
 
     @Override
     public ReplicaConnection open(final NodeDescriptor node, final ReplicaListener listener) {
-        return transport.open(
-                node.withAddress(host + ':' + HostPort.parse(node.address()).port()), listener);
+        return transport.open(node.withAddress(route.apply(node.address())), listener);
     }
 
     @Override

@@ -68,7 +68,10 @@ final class CatchUpBugs {
                     "REFUSED_PAGE_COUNTS",
                     script("shouldBeBehindUntilItTakesWritesWhenItsStoreRefusesThem"),
                     in("ReplicaComparison", "stored.refusedCount() > stored.damagedCount()", "false")),
-            bug("AGE_COUNTS_FROM_THE_END", seed("catchUp", 51), in("ReplicaRepair", "ended.beganNs()", "peers.nowNs()")),
+            bug(
+                    "AGE_COUNTS_FROM_THE_END",
+                    seed("catchUp", 51),
+                    in("ReplicaRepair", "ended.beganNs()", "peers.nowNs()")),
             bug(
                     "SKIPPED_PEER_HIDDEN",
                     seed("catchUp", 24),
