@@ -566,6 +566,11 @@ public final class StorageNode implements AutoCloseable {
                         "Time since the node's last complete comparison with the other replicas began; NaN before the first.",
                         () -> SpaceFigures.orNaN(repairAge().ageMs()) / 1e3),
                 NodeMeter.gauge(
+                        "quorate.node.repair.skipped",
+                        null,
+                        "Members that could not serve that comparison. The repair age does not cover what only they have.",
+                        () -> repairAge().skipped().size()),
+                NodeMeter.gauge(
                         "quorate.node.behind",
                         null,
                         "1 while the node's next complete comparison is overdue, so that it may lack writes, else 0.",

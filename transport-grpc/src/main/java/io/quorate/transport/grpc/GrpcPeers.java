@@ -188,7 +188,7 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
                 final PeerAnswer answer;
                 try {
                     answer = StoreMessages.of(taken == null ? ScanResponse.getDefaultInstance() : taken);
-                } catch (final IllegalArgumentException e) {
+                } catch (final IllegalArgumentException | OutOfMemoryError e) {
                     drop(member, channel);
                     callback.onFailure(String.valueOf(e.getMessage()));
                     return;

@@ -12,6 +12,23 @@ final class CatchUpBugs {
 
     static final List<SourceBug> ALL = List.of(
             bug(
+                    "PAGE_ENDS_BEFORE_ITS_WRITES",
+                    script("shouldKeepATombstoneUntilAPageIsStoredWhenItsWriteStalls"),
+                    in("ReplicaComparison", "inFlight.extend();", ""),
+                    in("ReplicaComparison", "inFlight.leave(); peers.after", "peers.after")),
+            bug(
+                    "TREE_MISSES_DROPS",
+                    script("shouldKeepATombstoneUntilAPageIsStoredWhenAPeerPurgesIt"),
+                    in("MemoryEngine", "updateTree(key, ReplicaReply.ABSENT, request);", "")),
+            bug(
+                    "DAMAGED_PEER_HIDDEN",
+                    script("shouldGetAllOtherKeysAndNameThePeerWhenOneOfItsRecordsIsDamaged"),
+                    in("ReplicaComparison", "isPeerDamaged |= page.isDamaged();", "")),
+            bug(
+                    "AGE_OUTLASTS_THE_RING",
+                    script("shouldForgetTheAgeWhenTheRingChanges"),
+                    in("ReplicaRepair", "store.repairClock().clear();", "")),
+            bug(
                     "PEER_PURGES_BEFORE_A_PAGE",
                     script("shouldKeepATombstoneUntilAPageIsStoredWhenAPeerPurgesIt"),
                     in("LocalStore", "pulls.pages().afterCurrent(dropNow);", "dropNow.run();")),

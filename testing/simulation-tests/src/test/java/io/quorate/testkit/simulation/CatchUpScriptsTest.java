@@ -16,10 +16,12 @@ import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -289,6 +291,150 @@ final class CatchUpScriptsTest {
         assertEquals(100, node(0).node.repair(null).missedCount());
     }
 
+    @Test
+    void shouldKeepRequestsSmallWhenKeysAreLong() {
+        startThree();
+        for (int key = 0; key < 3_000; key++) {
+            final byte[] name = Arrays.copyOf(key(key), 256);
+            nodes.forEach(node -> node.ask(TestRequest.store(name, new byte[1], version(node == node(0) ? 1 : 2))));
+        }
+        final long[] largest = new long[1];
+        node(1).hearing = call -> {
+            final long boundBytes =
+                    call.ranges() == null ? 0 : 8L * call.ranges().bounds().length;
+            largest[0] = Math.max(largest[0], boundBytes + call.keys().size() * (256 + 32L));
+            return call;
+        };
+
+        assertEquals(3_000, repair(0, RepairScope.DEFAULT).missedCount());
+        assertTrue(largest[0] < 60_000, largest[0] + " bytes");
+    }
+
+    @Test
+    void shouldGetBothRecordsOfEachAtomicKeyWhenPagesEndBetweenThem() {
+        startThree();
+        final Version ballot = version(1);
+        for (int key = 0; key < 1_000; key++) {
+            node(1).ask(TestRequest.of(ReplicaRequest.PREPARE, key(key), new byte[0], ballot));
+            // With the version of its promise, the two records cancel in a digest of tokens. Some keys have no state,
+            // which shifts the pages.
+            if (key % 7 != 0) {
+                node(1).ask(TestRequest.of(ReplicaRequest.ACCEPT, key(key), new byte[0], ballot)
+                        .withFlags(ReplicaRequest.FLAG_TOMBSTONE));
+            }
+        }
+
+        assertEquals(1_857, repair(0, new RepairScope(0, -1, true)).missedCount());
+    }
+
+    @Test
+    void shouldGetAllOtherKeysAndNameThePeerWhenOneOfItsRecordsIsDamaged() {
+        startThree();
+        node(2).isUp = false;
+        fill(2_000, 2);
+        final Version damaged = version(5);
+        node(1).ask(TestRequest.store(key(0), VALUE, damaged));
+        node(1).isUnreadable = timestamp -> timestamp == damaged.timestamp();
+
+        final RepairState state = repair(0, RepairScope.DEFAULT);
+
+        assertEquals(999, state.missedCount());
+        assertEquals(List.of(node(1).name, node(2).name), state.skipped());
+    }
+
+    @Test
+    void shouldGetAllKeysWhenOneOfItsOwnCannotBeListed() {
+        startThree();
+        fill(2_000, 2);
+        final Version damaged = version(0);
+        node(0).ask(TestRequest.store(key(-1), VALUE, damaged));
+        node(0).isUnreadable = timestamp -> timestamp == damaged.timestamp();
+
+        assertEquals(1_000, repair(0, new RepairScope(0, -1, true)).missedCount());
+    }
+
+    @Test
+    void shouldCompareAgainWhenItHasRunOutOfMemory() {
+        startThree();
+        fill(10, 1);
+        node(0).isOutOfMemory = true;
+        runSeconds(200);
+        assertEquals(RepairAge.UNKNOWN, ageOf(0).ageMs());
+
+        node(0).isOutOfMemory = false;
+        runSeconds(80);
+
+        assertTrue(areEqual());
+    }
+
+    @Test
+    void shouldSkipAPeerWhenItServesAnotherRing() {
+        startThree();
+        node(1).raiseEpoch();
+
+        assertEquals(List.of(node(1).name), repair(0, RepairScope.DEFAULT).skipped());
+    }
+
+    @Test
+    void shouldAskNoPeerWhenItSharesNoKeyOfTheRange() {
+        start(6, node -> {});
+        final RingSnapshot ring = RingSnapshot.of(node(0).node.ringState(), RingConfig.DEFAULT);
+        final int slot = IntStream.range(1, ring.tokenCount())
+                .filter(one -> ring.rankOf(one, 0) >= 0 && ring.rankOf(one, 5) < 0)
+                .findFirst()
+                .orElseThrow();
+        node(5).isUp = false;
+
+        assertEquals(
+                List.of(),
+                repair(0, new RepairScope(ring.token(slot), ring.token(slot), false))
+                        .skipped());
+    }
+
+    @Test
+    void shouldKeepComparingWhenAScriptRepairsOneRangeAfterTheOther() {
+        startThree();
+        fill(100, 1);
+
+        for (int i = 0; i < 4; i++) {
+            repair(0, new RepairScope(i, i, false));
+            runSeconds(30);
+        }
+
+        assertTrue(areEqual());
+    }
+
+    @Test
+    void shouldReadNotEveryKeyOfALargeStoreWhenAPeerHasNoTree() {
+        startThree();
+        nodes.forEach(node -> node.claimedKeyCount = 1_000_000);
+        runSeconds(100);
+        fill(100, 1);
+        node(1).hasTree = false;
+
+        runSeconds(60);
+
+        assertEquals(List.of(node(1).name), ageOf(0).skipped());
+        assertTrue(areEqual());
+    }
+
+    @Test
+    void shouldCompareLessOftenWhenComparisonsAreCostly() {
+        start(3, node -> node.hasTree = false);
+        // It cuts the ring into so many parts that a comparison takes thousands of calls.
+        node(0).claimedKeyCount = 4_000_000;
+        final int[] comparisons = new int[1];
+        node(1).hearing = call -> {
+            comparisons[0] += call.ranges() == null && call.from().member().equals(node(0).name) ? 1 : 0;
+            return call;
+        };
+
+        runSeconds(3_600);
+
+        assertTrue(comparisons[0] > 3 && comparisons[0] < 15, comparisons[0] + " comparisons");
+        assertFalse(ageOf(0).isBehind());
+    }
+
     // ---- older peers
 
     @ParameterizedTest
@@ -359,6 +505,26 @@ final class CatchUpScriptsTest {
     void shouldKeepATombstoneUntilAPageIsStoredWhenAPeerPurgesIt() {
         deleteBehindAPage();
         assertEquals(0, node(1).keys.entryCount(), "a comparison keeps no node from confirming");
+
+        assertEquals(1, node(0).resume());
+        runSeconds(10);
+
+        nodes.forEach(node -> assertEquals(0, node.keys.entryCount(), node.name));
+        assertEquals(0, node(0).keys.hashTree().root());
+    }
+
+    @Test
+    void shouldKeepATombstoneUntilAPageIsStoredWhenItsWriteStalls() {
+        graceMs = GRACE_MS;
+        start(3, node -> node.repairEveryNs = SyncOptions.NEVER);
+        fill(1, 1);
+        node(0).stallsNextWrite = true;
+        node(0).node.repair(RepairScope.DEFAULT);
+        runSeconds(1);
+        delete(0, 0, 1, 2);
+        outlastTheGrace();
+        repair(1, RepairScope.DEFAULT);
+        runSeconds(10);
 
         assertEquals(1, node(0).resume());
         runSeconds(10);
@@ -484,6 +650,29 @@ final class CatchUpScriptsTest {
     }
 
     @Test
+    void shouldLetTheAgeGrowWhenItsOnlyPeerIsDown() {
+        start(2, node -> {});
+        runSeconds(100);
+        node(1).isUp = false;
+
+        runSeconds(3_600);
+
+        assertTrue(ageOf(0).ageMs() > 3_600_000);
+        assertFalse(ageOf(0).isBehind());
+    }
+
+    @Test
+    void shouldForgetTheAgeWhenTheRingChanges() {
+        startThree();
+        runSeconds(100);
+
+        nodes.forEach(ScriptedNode::raiseEpoch);
+        runSeconds(1);
+
+        assertEquals(RepairAge.UNKNOWN, ageOf(0).ageMs());
+    }
+
+    @Test
     void shouldBeBehindWhenItReachesNoPeer() {
         startThree();
         node(1).isUp = false;
@@ -504,7 +693,8 @@ final class CatchUpScriptsTest {
         node(0).refusesWrites = true;
 
         runSeconds(1_000);
-        assertTrue(ageOf(0).isBehind());
+        assertTrue(ageOf(0).behind().contains("it is full"), ageOf(0).behind());
+        assertTrue(meter(0, "quorate.node.pulled") < 17 * 2 * 5_000, "it pulls each page once per comparison");
         assertFalse(ageOf(1).isBehind());
 
         node(0).refusesWrites = false;

@@ -26,6 +26,7 @@ import io.quorate.transport.ReplicaRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongBiFunction;
 import java.util.function.UnaryOperator;
@@ -44,6 +45,10 @@ final class ScriptedNode {
     long repairEveryNs = SyncOptions.NEVER;
     boolean hasTree;
     boolean refusesWrites;
+    boolean isOutOfMemory;
+
+    /** Scans fail at the records with these timestamps. */
+    LongPredicate isUnreadable = timestamp -> false;
 
     /** What its store reports as its number of keys; 0 for the true one. */
     long claimedKeyCount;
@@ -161,13 +166,20 @@ final class ScriptedNode {
         }
 
         @Override
+        public long allowedBytes() {
+            return refusesWrites ? usedBytes() : super.allowedBytes();
+        }
+
+        @Override
         public long entryCount() {
             return claimedKeyCount == 0 ? super.entryCount() : claimedKeyCount;
         }
 
         @Override
         public void store(final ReplicaRequest request, final NodeReply reply) {
-            if (refusesWrites) {
+            if (isOutOfMemory) {
+                throw new OutOfMemoryError("planted");
+            } else if (refusesWrites) {
                 reply.failAsFull(ReplicaListener.CODE_OVERLOADED, "the store is full");
             } else if (stallsNextWrite) {
                 stallsNextWrite = false;
@@ -197,6 +209,9 @@ final class ScriptedNode {
             scanCount++;
             return super.scan(start, end, limitCount, wantValues, (key, entry) -> {
                 visitCount++;
+                if (isUnreadable.test(entry.timestamp())) {
+                    throw new IllegalStateException("the record is damaged");
+                }
                 return visitor.visit(key, entry);
             });
         }

@@ -272,6 +272,7 @@ public final class AtomicSimulation {
             rest();
             outliveFutureBallots();
             if (catchUp != null) {
+                catchUp.awaitWholeComparisons();
                 catchUp.awaitNoDeadRecords(true);
             }
             clients.get(0).putPlainly(workload.keys().get(0));

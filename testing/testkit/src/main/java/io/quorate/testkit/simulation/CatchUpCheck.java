@@ -17,6 +17,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -191,20 +192,40 @@ final class CatchUpCheck {
         return new Contents(node.crashCount(), byName);
     }
 
+    /** For a cluster that has healed: each member must complete a comparison that skips nobody. */
+    void awaitWholeComparisons() {
+        final long sinceNs = world.nowNs();
+        final Predicate<SimulatedNode> isLate = node -> {
+            final RepairAge age = node.node().repairAge();
+            return age.ageMs() == RepairAge.UNKNOWN
+                    || age.ageMs() * MS_NS > world.nowNs() - sinceNs
+                    || !age.skipped().isEmpty();
+        };
+        awaitBySeconds(() -> cluster.members().stream()
+                .filter(isLate)
+                .map(node -> node.name() + " has " + node.node().repairAge())
+                .findFirst()
+                .orElse(null));
+    }
+
+    /** The problem is null once it has gone. */
+    private void awaitBySeconds(final Supplier<@Nullable String> problem) {
+        final long deadlineNs = world.nowNs() + SimulatedCluster.STEP_TIMEOUT_NS;
+        while (problem.get() != null && world.nowNs() < deadlineNs) {
+            world.runUntil(world.nowNs() + TimeUnit.SECONDS.toNanos(1));
+        }
+        if (problem.get() != null) {
+            violations.add(problem.get() + " although all is well");
+        }
+    }
+
     /** For a cluster that has healed: the tombstones and promises that are due must go, although comparisons spread them. */
     void awaitNoDeadRecords(final boolean ofAtomicKeys) {
         final long nowMs = cluster.nodes().get(0).clock().wallMs();
         final Predicate<PeerEntry> isDead = record -> record.tombstone()
                 && AtomicNames.isReserved(record.key(), 0, record.key().length) == ofAtomicKeys
                 && HybridLogicalClock.wallMsOf(record.timestamp()) <= nowMs;
-        final long deadlineNs = world.nowNs() + SimulatedCluster.STEP_TIMEOUT_NS;
-        while (holderOf(isDead) != null && world.nowNs() < deadlineNs) {
-            world.runUntil(world.nowNs() + TimeUnit.SECONDS.toNanos(1));
-        }
-        final String holder = holderOf(isDead);
-        if (holder != null) {
-            violations.add(holder + " although all is well");
-        }
+        awaitBySeconds(() -> holderOf(isDead));
     }
 
     private @Nullable String holderOf(final Predicate<PeerEntry> isDead) {

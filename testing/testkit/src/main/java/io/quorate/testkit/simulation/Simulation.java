@@ -135,6 +135,7 @@ public final class Simulation {
         if (unrest == null) {
             cluster.awaitCalm();
             if (catchUp != null) {
+                catchUp.awaitWholeComparisons();
                 catchUp.awaitNoDeadRecords(false);
             }
             // These reads also repair versions that a wrong clock has dated far ahead.

@@ -9,6 +9,9 @@ public interface ComparisonOwner {
     /** The peer does not answer, has no vote, or serves another ring. */
     void onPeerUnfit(String problem);
 
-    /** This node cannot store what it lacks. */
+    /** The peer has no hash tree, and the plan does not allow to read every key. */
+    void onPeerWithoutTree();
+
+    /** This node cannot store what it lacks, or has failed otherwise. */
     void onStoreRefuses(String problem);
 }

@@ -6,6 +6,7 @@ import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.ring.AtomicNames;
+import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.version.HybridLogicalClock;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,6 +23,7 @@ public final class RepairTally {
 
     private final LocalStore store;
     private final long beganMs;
+    private final NodeReply noReply = new NodeReply();
     private final AtomicLong missedCount = new AtomicLong();
     private long damagedCount;
     private long workNs;
@@ -33,6 +35,15 @@ public final class RepairTally {
 
     /** Stores a pulled record, and counts it if the store had missed it. A repair can wait, and would take the reserve for good. */
     void store(final PeerEntry entry, final ReplySink sink) {
+        try {
+            put(entry, sink);
+        } catch (final OutOfMemoryError e) {
+            // The page must end, since tombstones wait for it.
+            sink.onFailure(noReply, ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, null);
+        }
+    }
+
+    private void put(final PeerEntry entry, final ReplySink sink) {
         final boolean isInFlight = isInFlight(entry);
         store.put(entry, Reserve.NONE, new ReplySink() {
             @Override

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gets a store the records that one peer has and it lacks. It asks for digests from coarse to fine, many ranges per call. For the parts that
@@ -45,12 +47,14 @@ public final class ReplicaComparison {
      * @param epoch of the ring that both must serve
      * @param ranges of which both are replicas
      * @param tree this store's; null to read every key
+     * @param needsPeerTree whether to give up if this store has a tree and the peer has none
      */
     public record Plan(
             StoreRecord source,
             long epoch,
             List<Range> ranges,
             @Nullable HashTree tree,
+            boolean needsPeerTree,
             KeyDensity density,
             long bytesPerSecond) {}
 
@@ -61,6 +65,11 @@ public final class ReplicaComparison {
 
     /** Ranges that differ, as far as they lie in the span. */
     private record Fetch(TokenRanges ranges, Range span) implements Task {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaComparison.class);
+
+    /** With a listing, their bounds fit into the smallest request that a node may be limited to. */
+    private static final int MAX_RANGES_PER_CALL = 1_024;
 
     private final LocalStore store;
     private final Peers peers;
@@ -94,6 +103,7 @@ public final class ReplicaComparison {
         call(
                 new PeerRequest.Handshake(false),
                 answer -> {
+                    tally.addWork(Throttle.workOf(0));
                     compareAll(TokenRanges.of(plan.ranges()), plan.tree() != null);
                     fillLanes();
                 },
@@ -144,9 +154,19 @@ public final class ReplicaComparison {
         peers.after(throttle.pauseAfter(beganNs, costNs, peers.nowNs()), () -> {
             if (!hasEnded) {
                 stepsInFlight--;
-                fillLanes();
+                guarded(this::fillLanes);
             }
         });
+    }
+
+    /** A step that throws, for want of memory for example, must end this comparison. Otherwise no later one would begin. */
+    private void guarded(final Runnable step) {
+        try {
+            step.run();
+        } catch (final RuntimeException | OutOfMemoryError e) {
+            LOG.warn("the comparison with {} has failed", plan.source().member(), e);
+            end(() -> owner.onStoreRefuses("a comparison has failed with " + e + ": see the log of the node"));
+        }
     }
 
     private void end(final Runnable last) {
@@ -160,14 +180,13 @@ public final class ReplicaComparison {
 
     /** {@code afterwards} runs in any case, also if the answer is not used. */
     private void call(final PeerRequest request, final Consumer<PeerAnswer> onAnswer, final Runnable afterwards) {
-        tally.addWork(Throttle.CALL_WORK_NS);
         peers.call(
                 plan.source().member(),
                 request,
                 answer -> {
                     try {
                         if (!hasEnded && isUsable(answer, request)) {
-                            onAnswer.accept(answer);
+                            guarded(() -> onAnswer.accept(answer));
                         }
                     } finally {
                         afterwards.run();
@@ -200,7 +219,9 @@ public final class ReplicaComparison {
 
     private void askForDigests(final Compare task) {
         final long beganNs = peers.nowNs();
-        final TokenRanges parts = task.ranges().parts(task.bits(), task.sizes().partsPerCall(task.bits()));
+        final TokenRanges parts = task.ranges()
+                .within(0, task.ranges().lastOfFirst(MAX_RANGES_PER_CALL))
+                .parts(task.bits(), task.sizes().partsPerCall(task.bits()));
         final long lastToken = parts.last(parts.count() - 1);
         final TokenRanges asked = task.ranges().within(0, lastToken);
         compareLater(task.ranges().after(lastToken), task.bits(), task.sizes());
@@ -215,13 +236,15 @@ public final class ReplicaComparison {
                     final long answeredNs = peers.nowNs();
                     if (answer.isServed()) {
                         compare(new Compare(asked, task.bits(), task.sizes()), theirs);
+                    } else if (task.sizes().byTree() && plan.needsPeerTree()) {
+                        end(owner::onPeerWithoutTree);
                     } else if (task.sizes().byTree()) {
                         compareAll(asked, false);
                     } else {
                         end(() -> owner.onPeerUnfit("refuses to compare"));
                     }
                     final long tookNs = peers.nowNs() - answeredNs;
-                    tally.addWork(tookNs);
+                    tally.addWork(Throttle.workOf(tookNs));
                     endStep(beganNs, Math.max(throttle.costOfBytes(bytes), Throttle.costOfComparing(tookNs)));
                 },
                 () -> {});
@@ -242,7 +265,7 @@ public final class ReplicaComparison {
             }
         }
         if (sizes.isFinest(task.bits())) {
-            fetchLater(differing.build(), Range.ALL.start(), Range.ALL.end());
+            fetchInGroups(differing.build());
         } else {
             compareLater(differing.build(), sizes.finerThan(task.bits()), sizes);
         }
@@ -250,11 +273,19 @@ public final class ReplicaComparison {
 
     // ---- records
 
+    private void fetchInGroups(final TokenRanges ranges) {
+        for (TokenRanges left = ranges; !left.isEmpty(); ) {
+            final long lastToken = left.lastOfFirst(MAX_RANGES_PER_CALL);
+            fetchLater(left.within(0, lastToken), Range.ALL.start(), Range.ALL.end());
+            left = left.after(lastToken);
+        }
+    }
+
     private void askForRecords(final Fetch task) {
         final long beganNs = peers.nowNs();
         final PageReader.Page own = new VersionPages(store, plan.density()).listOwn(task.ranges(), task.span());
         final long tookNs = peers.nowNs() - beganNs;
-        tally.addWork(tookNs);
+        tally.addWork(Throttle.workOf(tookNs));
         final byte[] next = own.next();
         fetchLater(task.ranges(), next, task.span().end());
         final Range span = next == null ? task.span() : new Range(task.span().start(), next);
@@ -291,7 +322,13 @@ public final class ReplicaComparison {
     private void onStored(
             final Fetch asked, final PeerAnswer page, final StoreTally stored, final long beganNs, final long costNs) {
         if (stored.refusedCount() > stored.damagedCount()) {
-            retry(asked, beganNs, costNs, () -> owner.onStoreRefuses(store.whyItRefuses()));
+            final Runnable giveUp = () -> owner.onStoreRefuses(store.whyItRefuses());
+            if (store.isNearlyFull()) {
+                // Each try would pull the page once more.
+                end(giveUp);
+            } else {
+                retry(asked, beganNs, costNs, giveUp);
+            }
             return;
         }
         tally.addDamaged(stored.damagedCount());

@@ -214,7 +214,7 @@ public final class StorePull {
                         case FEW -> mostlyDiffers ? null : RangeComparison.ofKeys(store, peers::nowNs, task);
                         case READ -> null;
                     };
-            workNs += peers.nowNs() - beganNs + Throttle.CALL_WORK_NS;
+            workNs += Throttle.workOf(peers.nowNs() - beganNs);
             if (comparison == null) {
                 read();
             } else {
@@ -338,7 +338,7 @@ public final class StorePull {
             if (refusedCount == 0 || (refusedCount == tally.damagedCount() && puller.skipsDamaged(refusedCount))) {
                 keyCount += page.entries().size();
                 end(restFrom(page.next()), costNs);
-            } else if (++refusedPages % MAX_TRIES != 0) {
+            } else if (++refusedPages % MAX_TRIES != 0 && !(puller.isRepair() && store.isNearlyFull())) {
                 end(List.of(task), Math.max(costNs, RETRY_NS));
             } else {
                 LOG.warn(

@@ -80,6 +80,11 @@ public final class TokenRanges {
         return new TokenRanges(kept);
     }
 
+    /** The last token of the first so many ranges. */
+    public long lastOfFirst(final int maxCount) {
+        return last(Math.min(count(), maxCount) - 1);
+    }
+
     /** The tokens above one. */
     public TokenRanges after(final long token) {
         return token == -1 ? new Builder().build() : within(token + 1, -1);

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The digests of ranges of tokens. Each is the XOR of the {@link HashTree#digestOf digests} of its records, so it is the same whether a
- * tree or a scan yields it.
+ * The digests of ranges of tokens. Each is the XOR of the {@link HashTree#digestOf digests} of its records, so a tree can yield
+ * it for whole leaves, and a scan for the rest.
  *
  * <p><b>Threads.</b> Thread-safe; may wait for the disk.
  */
@@ -33,8 +33,10 @@ public final class PartDigests {
         byte[] next;
         try {
             next = RangesScan.run(store, density, unread, unread.span(), (token, key, record) -> {
+                // A tree knows only tokens, which keys may share. A comparison that reads every key tells them apart.
+                final long identity = tree == null ? token + Arrays.hashCode(key) : token;
                 digests[parts.countBefore(token)] ^=
-                        HashTree.digestOf(token, record.result(), record.timestamp(), record.writerId());
+                        HashTree.digestOf(identity, record.result(), record.timestamp(), record.writerId());
                 return true;
             });
         } catch (final IllegalStateException damagedOrClosed) {

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Counts the running pulls of a node, and what all its pulls have transferred. Thread-safe. */
 public final class PullCounts {
     /** What a record costs beside its key and value. */
-    private static final int BYTES_PER_KEY = 32;
+    static final int BYTES_PER_KEY = 32;
 
     private final AtomicInteger underWay = new AtomicInteger();
     private final AtomicLong writeCount = new AtomicLong();

@@ -24,10 +24,12 @@ final class RangesScan {
 
     private static final int MAX_BYTES = 2 << 20;
 
-    /** To start a scan costs about as much as to read so many small records. */
-    private static final int KEYS_PER_SEEK = 16;
+    private static final int MAX_SEEKS = 256;
 
-    private static final int BYTES_PER_SEEK = 16 << 10;
+    /** To start a scan costs about as much as to read so many small records. */
+    private static final int KEYS_PER_SEEK = 64;
+
+    private static final int BYTES_PER_SEEK = 32 << 10;
 
     private final LocalStore store;
     private final KeyDensity density;
@@ -35,6 +37,7 @@ final class RangesScan {
     private final Visitor visitor;
     private final KeyHash ringHash;
     private int keyCount;
+    private int seekCount;
     private long byteCount;
     private byte @Nullable [] lastKey;
 
@@ -73,7 +76,7 @@ final class RangesScan {
             if (next != null) {
                 return next;
             }
-            keyCount += KEYS_PER_SEEK;
+            seekCount++;
             from = to + 1;
         }
         return null;
@@ -90,7 +93,7 @@ final class RangesScan {
     }
 
     private boolean isSpent() {
-        return keyCount >= MAX_KEYS || byteCount >= MAX_BYTES;
+        return keyCount >= MAX_KEYS || seekCount >= MAX_SEEKS || byteCount >= MAX_BYTES;
     }
 
     private byte @Nullable [] scan(final Range stretch) {
@@ -98,7 +101,7 @@ final class RangesScan {
         try {
             return store.scan(stretch.start(), stretch.end(), MAX_KEYS, true, this::visit);
         } catch (final IllegalStateException damagedOrClosed) {
-            if (keyCount == 0) {
+            if (keyCount == 0 && seekCount == 0) {
                 throw damagedOrClosed;
             }
             return lastKey == null ? stretch.start() : store.placeAfter(lastKey);

@@ -25,6 +25,9 @@ public final class VersionPages {
     /** Small, because clients wait while a node encodes or commits a page. */
     public static final int PAGE_KEYS = 500;
 
+    /** A listing travels in a request, and a node with small limits for keys and values takes none above 64 KiB. */
+    private static final int MAX_LISTING_BYTES = 32 << 10;
+
     private static final byte[] NO_VALUE = {};
 
     private final LocalStore store;
@@ -96,16 +99,20 @@ public final class VersionPages {
         final List<PeerEntry> entries = new ArrayList<>();
         private final int limitCount;
         private long byteCount;
+        private long listingBytes;
 
         Filling(final int limitCount) {
             this.limitCount = limitCount;
         }
 
         boolean tryAdd(final byte[] key, final ReplicaReply record, final boolean withValue) {
-            if (entries.size() == limitCount || byteCount > LocalStore.MAX_PAGE_BYTES) {
+            if (entries.size() == limitCount
+                    || byteCount > LocalStore.MAX_PAGE_BYTES
+                    || (!withValue && listingBytes > MAX_LISTING_BYTES)) {
                 return false;
             }
             entries.add(LocalStore.entryOf(key, record, withValue ? LocalStore.valueOf(record) : NO_VALUE));
+            listingBytes += PullCounts.BYTES_PER_KEY + key.length;
             byteCount += key.length + record.valueLength();
             return true;
         }

@@ -145,7 +145,7 @@ public final class KeySweep {
                 if (members != null && beginPage(from == null ? RingPlace.of(first) : from, members)) {
                     return;
                 }
-            } catch (final IllegalStateException | UncheckedIOException e) {
+            } catch (final IllegalStateException | UncheckedIOException | OutOfMemoryError e) {
                 LOG.warn(
                         "{} cannot look for keys that it may drop now, and tries again",
                         store.config().selfName(),

@@ -39,6 +39,7 @@ final class RepairRound implements ComparisonOwner {
     private @Nullable ReplicaComparison comparison;
     private @Nullable String refusal;
     private int unfitCount;
+    private int comparedCount;
 
     /** {@code planFor} yields null for a member whose store is not known. */
     RepairRound(
@@ -91,6 +92,7 @@ final class RepairRound implements ComparisonOwner {
 
     @Override
     public void onCompared(final boolean isPeerDamaged) {
+        comparedCount++;
         if (isPeerDamaged) {
             skipped.put(member, "cannot read some of its records");
         }
@@ -101,6 +103,12 @@ final class RepairRound implements ComparisonOwner {
     public void onPeerUnfit(final String problem) {
         unfitCount++;
         skipped.put(member, problem);
+        compareWithNext();
+    }
+
+    @Override
+    public void onPeerWithoutTree() {
+        skipped.put(member, "has no hash tree yet");
         compareWithNext();
     }
 
@@ -126,6 +134,11 @@ final class RepairRound implements ComparisonOwner {
         return unfitCount > 1 && unfitCount == peerCount
                 ? "it can compare with no other member: check the network between the nodes"
                 : null;
+    }
+
+    /** Whether it has peers, but none could serve. It then proves nothing. */
+    boolean hasSkippedAll() {
+        return peerCount > 0 && comparedCount == 0;
     }
 
     Map<String, String> skipped() {

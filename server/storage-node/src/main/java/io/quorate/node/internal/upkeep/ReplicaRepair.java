@@ -43,6 +43,14 @@ final class ReplicaRepair {
     /** A comparison is overdue so many usual pauses after its time. That leaves room for the longest postponement. */
     private static final int PAUSES_UNTIL_OVERDUE = 14;
 
+    /**
+     * To read all keys of a larger store would use up the budget of many minutes. So its comparisons leave out a peer that is still building its
+     * hash tree, or cannot build one. Repairs do not.
+     */
+    private static final long SMALL_STORE_KEYS = 500_000;
+
+    private static final long SMALL_STORE_BYTES = 256 << 20;
+
     private final LocalStore store;
     private final NodeRing nodeRing;
     private final StoreRoster roster;
@@ -57,6 +65,9 @@ final class ReplicaRepair {
 
     /** When the next repair of the whole ring is due, unless a sweep is running. */
     private long dueNs;
+
+    /** When the next comparison is due. */
+    private long nextNs;
 
     /** For how long overloads have delayed the next comparison. */
     private long postponedNs;
@@ -138,6 +149,7 @@ final class ReplicaRepair {
 
     private void schedule(final long afterNs) {
         final int scheduledAs = scheduleCount;
+        nextNs = peers.nowNs() + afterNs;
         if (isScheduled()) {
             peers.after(afterNs, () -> {
                 if (scheduledAs == scheduleCount) {
@@ -165,7 +177,9 @@ final class ReplicaRepair {
                 store,
                 peers,
                 ring.epoch(),
-                ring.others(),
+                ring.others().stream()
+                        .filter(member -> !sharedWith(member, scope).isEmpty())
+                        .toList(),
                 member -> planFor(member, scope),
                 ended -> onEnd(ended, scope));
         round = next;
@@ -179,29 +193,42 @@ final class ReplicaRepair {
                 : new ReplicaComparison.Plan(
                         source,
                         ring.epoch(),
-                        rangeOf(scope).clip(ring.planForAllKeys().sharedWith(member)),
+                        sharedWith(member, scope),
                         scope.readsAll() ? null : store.engine().hashTree(),
+                        !state.isRunning() && isStoreLarge(),
                         KeyDensity.of(store, ring.snapshot().nodeCount()),
                         options.bytesPerSecond());
     }
 
+    private List<Range> sharedWith(final String member, final RepairScope scope) {
+        return rangeOf(scope).clip(ring.planForAllKeys().sharedWith(member));
+    }
+
+    private boolean isStoreLarge() {
+        return store.engine().entryCount() > SMALL_STORE_KEYS || store.engine().usedBytes() > SMALL_STORE_BYTES;
+    }
+
     private void onEnd(final RepairRound ended, final RepairScope scope) {
         round = null;
-        final boolean isRepair = state.isRunning();
-        final boolean isWholeRing = rangeOf(scope).isWholeRing();
-        // What an operator asks for is not charged, since it must not delay the comparisons.
-        final long owedNs = scope.equals(RepairScope.DEFAULT)
-                ? budget.pauseAfter(ended.tally().workNs(), ended.tally().missedCount(), peers.nowNs())
-                : 0;
-        final long pauseNs = Math.min(options.repairEveryNs(), Math.max(usualPauseNs, owedNs));
         log(ended);
-        if (isWholeRing) {
-            noteAge(ended, pauseNs);
-        }
+        final boolean isRepair = state.isRunning();
         if (isRepair) {
             report(ended, scope);
         }
-        if (isRepair && isWholeRing) {
+        if (!rangeOf(scope).isWholeRing()) {
+            // It replaces no comparison. But the next repair waits, so that the operator can still read the result of
+            // this one.
+            dueNs = peers.nowNs() + Math.max(usualPauseNs, dueNs - peers.nowNs());
+            schedule(Math.max(0, nextNs - peers.nowNs()));
+            return;
+        }
+        // A repair is not charged: it is rare or was asked for, and must not delay the comparisons.
+        final long owedNs = isRepair
+                ? 0
+                : budget.pauseAfter(ended.tally().workNs(), ended.tally().missedCount(), peers.nowNs());
+        final long pauseNs = Math.min(options.repairEveryNs(), Math.max(usualPauseNs, owedNs));
+        noteAge(ended, pauseNs);
+        if (isRepair) {
             purge.run(() -> dueNs = peers.nowNs() + options.repairEveryNs());
         }
         schedule(pauseNs);
@@ -209,13 +236,15 @@ final class ReplicaRepair {
 
     private void noteAge(final RepairRound ended, final long pauseNs) {
         final String obstacle = ended.whyIncomplete();
-        if (obstacle == null) {
+        if (obstacle != null) {
+            store.repairClock().noteObstacle(obstacle);
+            return;
+        }
+        if (!ended.hasSkippedAll()) {
             store.repairClock()
                     .noteComplete(ended.beganNs(), List.copyOf(ended.skipped().keySet()));
-            expectAfter(pauseNs);
-        } else {
-            store.repairClock().noteObstacle(obstacle);
         }
+        expectAfter(pauseNs);
     }
 
     private void log(final RepairRound ended) {
