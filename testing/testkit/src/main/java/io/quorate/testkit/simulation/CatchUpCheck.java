@@ -152,7 +152,7 @@ final class CatchUpCheck {
                 }
                 if (has(own, name, record)) {
                     caughtUp += ownThen != null && !has(ownThen, name, record) ? 1 : 0;
-                } else if (!mayBePurged(peer, name, record)) {
+                } else if (!mayBePurged(peer, name, record, own)) {
                     violations.add(node.name() + " has a repair age of " + age.ageMs() + " ms, but lacks " + name + " "
                             + versionOf(record) + ", which " + peer.name() + " had before");
                 }
@@ -160,10 +160,14 @@ final class CatchUpCheck {
         }
     }
 
-    /** Whether the record, or a delete that has replaced it, is old enough to be dropped. */
-    private static boolean mayBePurged(final SimulatedNode peer, final String name, final PeerEntry record) {
+    /** Whether the record, or a delete that has replaced it, is old enough to be dropped. The key may have been written anew since. */
+    private static boolean mayBePurged(
+            final SimulatedNode peer, final String name, final PeerEntry record, final Contents own) {
         final PeerEntry now = contentsOf(peer).records().get(name);
-        final boolean isDead = now == null || now.tombstone();
+        final boolean isWrittenAnew = now != null
+                && !own.records().containsKey(name)
+                && !versionOf(now).equals(versionOf(record));
+        final boolean isDead = now == null || now.tombstone() || isWrittenAnew;
         return isDead
                 && Long.compareUnsigned(
                                 record.timestamp(), peer.clusterHistory().purgedUpTo())
@@ -232,7 +236,10 @@ final class CatchUpCheck {
         for (final SimulatedNode node : cluster.members()) {
             for (final Map.Entry<String, PeerEntry> record :
                     contentsOf(node).records().entrySet()) {
-                if (isDead.test(record.getValue()) && !isPromiseOfLiveKey(record.getValue())) {
+                // A former replica keeps a delete that has reached no present one.
+                if (isDead.test(record.getValue())
+                        && isReplica(cluster.snapshot(), node, record.getValue())
+                        && !isPromiseOfLiveKey(record.getValue())) {
                     return node.name() + " keeps the dead record " + record.getKey() + " "
                             + versionOf(record.getValue());
                 }

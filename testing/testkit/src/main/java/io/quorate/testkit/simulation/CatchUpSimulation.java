@@ -1,6 +1,7 @@
 package io.quorate.testkit.simulation;
 
 import io.quorate.quorum.Consistency;
+import io.quorate.testkit.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,15 @@ final class CatchUpSimulation {
 
     /** Even seeds have plain keys. */
     static Report run(final long seed) {
-        return seed % 2 == 0
-                ? Simulation.runWithCatchUp(SimulationOptions.builder(seed)
-                        .consistency(Consistency.LINEARIZABLE)
-                        .endsTombstones()
-                        .build())
-                : AtomicSimulation.runWithCatchUp(seed);
+        if (seed % 2 != 0) {
+            return AtomicSimulation.runWithCatchUp(seed);
+        }
+        // A light load, so that the time of a run goes into the nodes' work.
+        final SeededRandom random = new SeededRandom(seed).split("catch-up load");
+        return Simulation.runWithCatchUp(SimulationOptions.builder(seed)
+                .consistency(Consistency.LINEARIZABLE)
+                .load(2, 1 + random.below(2), 2 + random.below(8), 20 + random.below(40))
+                .endsTombstones()
+                .build());
     }
 }

@@ -132,12 +132,10 @@ public final class Simulation {
                 () -> clientsDone == clients.size());
         final long busyNs = world.nowNs();
         final String unrest = cluster.heal();
-        if (unrest == null) {
+        if (unrest == null && catchUp != null) {
+            checkCatchUp(catchUp);
+        } else if (unrest == null) {
             cluster.awaitCalm();
-            if (catchUp != null) {
-                catchUp.awaitWholeComparisons();
-                catchUp.awaitNoDeadRecords(false);
-            }
             // These reads also repair versions that a wrong clock has dated far ahead.
             readEverything();
             // Check before the final writes, which would hide a lost write.
@@ -164,6 +162,15 @@ public final class Simulation {
                 recorder.history(),
                 linearizability,
                 violations);
+    }
+
+    /** Much shorter than the usual end, whose minutes of rest would be full of comparisons. A deleted value that has returned shows in the reads. */
+    private void checkCatchUp(final CatchUpCheck check) {
+        check.awaitWholeComparisons();
+        check.awaitNoDeadRecords(false);
+        check.awaitWholeComparisons();
+        workload.keys().forEach(key -> read(clients.get(0), key));
+        checkHistory();
     }
 
     /**

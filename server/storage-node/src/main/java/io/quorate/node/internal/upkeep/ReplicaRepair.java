@@ -240,7 +240,8 @@ final class ReplicaRepair {
             store.repairClock().noteObstacle(obstacle);
             return;
         }
-        if (!ended.hasSkippedAll()) {
+        // In a later ring, the node has other keys and peers.
+        if (!ended.hasSkippedAll() && !ring.isBehind()) {
             store.repairClock()
                     .noteComplete(ended.beganNs(), List.copyOf(ended.skipped().keySet()));
         }
