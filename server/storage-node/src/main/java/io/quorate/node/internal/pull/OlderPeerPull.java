@@ -13,7 +13,6 @@ import io.quorate.node.internal.store.LocalStore;
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 final class OlderPeerPull implements Puller {
-    private final Peers peers;
     private final long epoch;
     private final RepairTally tally;
     private final ComparisonOwner owner;
@@ -26,7 +25,6 @@ final class OlderPeerPull implements Puller {
             final ReplicaComparison.Plan plan,
             final RepairTally tally,
             final ComparisonOwner owner) {
-        this.peers = peers;
         this.epoch = plan.epoch();
         this.tally = tally;
         this.owner = owner;
