@@ -568,7 +568,7 @@ public final class StorageNode implements AutoCloseable {
                 NodeMeter.gauge(
                         "quorate.node.repair.skipped",
                         null,
-                        "Members that could not serve that comparison. The repair age does not cover what only they have.",
+                        "Members that could not serve the last complete comparison. The repair age leaves out their writes.",
                         () -> repairAge().skipped().size()),
                 NodeMeter.gauge(
                         "quorate.node.behind",

@@ -26,7 +26,7 @@ final class CatchUpIT {
     private static final boolean IS_LONG = Integer.getInteger("quorate.catchUp.keys") != null;
     private static final int KEYS = Integer.getInteger("quorate.catchUp.keys", 5_000);
     private static final int VALUE_BYTES = 200;
-    private static final long RECORD_BYTES = 32 + NumberedKeys.key(0).length() + VALUE_BYTES;
+    private static final long RECORD_BYTES = 32L + NumberedKeys.key(0).length() + VALUE_BYTES;
     private static final String WRITES = "quorate_node_pulled_writes_total";
     private static final String BYTES = "quorate_node_pulled_bytes_total";
 
