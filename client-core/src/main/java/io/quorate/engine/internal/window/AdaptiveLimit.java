@@ -82,6 +82,10 @@ public final class AdaptiveLimit {
     private @Nullable Aimd control;
     private long endedNs;
     private long waitedNs;
+
+    /** Until when a timeout may be due to what has made another operation fail outright, such as a broken connection. */
+    private long brokenUntilNs;
+
     private AdaptiveLimit[] ofLargeValues = {};
 
     public AdaptiveLimit(final Settings settings, final SizeClass size, final Load load, final long nowNs) {
@@ -95,6 +99,7 @@ public final class AdaptiveLimit {
         this.bound = new Bound(scale, nowNs);
         this.shedding = new Shedding(this, scale, isAdaptive, nowNs);
         this.waitedNs = nowNs;
+        this.brokenUntilNs = nowNs;
         this.openUntilNs = nowNs;
         this.nextCheckNs = nowNs;
     }
@@ -292,6 +297,9 @@ public final class AdaptiveLimit {
             baseline.lowerTo(rttNs);
         }
         endedNs = nowNs;
+        if (end == End.FAILED) {
+            brokenUntilNs = nowNs + scale.timeoutNs();
+        }
         final boolean isInTime = end == End.ANSWERED || end == End.FAILED;
         if (control != null && !isInTime && answers.haveOvertaken(flight)) {
             // Only some nodes are slow or hung. Cuts for the sake of their keys would harm the others.
@@ -347,7 +355,7 @@ public final class AdaptiveLimit {
     /** Whether a timeout is due to queues at all nodes, and not to an outage, a few slow nodes, or a hurried caller. */
     private boolean showsOverload(final End end, final Flight flight, final long nowNs) {
         final boolean hasLoad = load.inFlight() >= Bound.LOWEST || load.hasWaiters();
-        final boolean isOutage = end == End.NO_QUORUM && answers.haveStopped(nowNs);
+        final boolean isOutage = (end == End.NO_QUORUM || nowNs - brokenUntilNs < 0) && answers.haveStopped(nowNs);
         final boolean isHurried = scale.isHurried(flight.timeoutNs())
                 && Math.min(answers.silenceNs(nowNs), nowNs - openUntilNs) < scale.timeoutNs();
         final boolean hasOtherCause = isOutage
