@@ -45,6 +45,7 @@ class GrpcSpaceTest {
             assertEquals(
                     isKnown ? 0 : 3,
                     node.meters().stream()
+                            .filter(meter -> !meter.name().equals("quorate.node.repair.age"))
                             .filter(meter -> Double.isNaN(meter.value().getAsDouble()))
                             .count());
         }

@@ -96,6 +96,9 @@ final class LoadedCluster {
                 .withEventLoops(2);
         final KeyValuePolicy policy = KeyValuePolicy.binary(256, 1 << 20);
         cluster = new SimulatedCluster(world, options, List.of(), policy, EngineConfig.Reads.DEFAULT, Protocol.QUORATE);
+        // Their messages share the random delays with those of clients, so each change of the repair would redraw every
+        // load.
+        cluster.nodes().forEach(SimulatedNode::compareNever);
         for (final ClientProcess client : cluster.newCrowd(jitterNs)) {
             clients.add(client.with(
                     policy, timing(timeoutNs, roundTripNs + 2 * jitterNs), limits(isAdaptive.test(clients.size()))));
@@ -106,7 +109,7 @@ final class LoadedCluster {
         run(SECOND);
         cluster.runUntil(
                 "all clients have started", 60 * SECOND, () -> clients.stream().allMatch(ClientProcess::hasStarted));
-        // Background repair would take most of the run time.
+        // Background work would take most of the run time.
         cluster.peerNetwork().routes().forEach(route -> route.cut(true, true, 1));
         clients.forEach(client -> calls.add(client.calls(128)));
     }

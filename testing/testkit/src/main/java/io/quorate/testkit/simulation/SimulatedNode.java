@@ -208,11 +208,23 @@ final class SimulatedNode {
         return opened;
     }
 
-    /** Starts it on a new store with another repair interval, before the first event. */
+    /** Comes before the first event. */
     void compareOften(final CatchUpCheck check, final long everyNs, final boolean withTree) {
         catchUp = check;
         hasTree = withTree;
-        syncOptions = syncOptions.withUpkeep(syncOptions.reclaimAfterNs(), everyNs);
+        startAnew(everyNs);
+    }
+
+    /** Comes before the first event. */
+    void compareNever() {
+        if (syncOptions.repairEveryNs() != SyncOptions.NEVER) {
+            startAnew(SyncOptions.NEVER);
+        }
+    }
+
+    /** On a new store, since a second start of the same one would pass for a restart. */
+    private void startAnew(final long repairEveryNs) {
+        syncOptions = syncOptions.withUpkeep(syncOptions.reclaimAfterNs(), repairEveryNs);
         storage.lose();
         engine = storage.open();
         node = open();
