@@ -80,11 +80,11 @@ final class RingJson {
         final StoreCondition condition = view.conditionOf(node);
         member.addProperty("stalled", condition == null ? null : condition.isStalled());
         member.addProperty("damaged", condition == null ? null : condition.isDamaged());
+        member.addProperty("mayStop", stop.stoppable().contains(node.name()));
         final RepairAge repair = view.repairAgeOf(node);
         member.addProperty(
                 "repairAgeMs", repair == null || repair.ageMs() == RepairAge.UNKNOWN ? null : repair.ageMs());
         member.addProperty("behind", repair == null ? null : repair.isBehind());
-        member.addProperty("mayStop", stop.stoppable().contains(node.name()));
         return member;
     }
 

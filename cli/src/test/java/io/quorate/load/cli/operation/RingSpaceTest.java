@@ -48,7 +48,7 @@ class RingSpaceTest {
             assertTrue(
                     ring.out()
                             .matches(
-                                    "epoch    1\nmembers  3\n(  \\S+  up\n){3}(space .*\n){3}(clock .*\n){3}(release .*\n){3}(commit .*\n){3}stop     no: .* is full\n"),
+                                    "epoch    1\nmembers  3\n(  \\S+  up\n){3}(space .*\n){3}(clock .*\n){3}(release .*\n){3}(commit .*\n){3}(repair .*\n){3}stop     no: .* is full\n"),
                     ring.out());
             assertTrue(
                     ring.out()

@@ -10,7 +10,6 @@ import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -54,7 +53,7 @@ final class CatchUpCheck {
     private final boolean hasOlderRelease;
 
     /** For each node, the contents of all voters at the times at which it may have begun a comparison. */
-    private final Map<String, NavigableMap<Long, Map<String, Contents>>> pasts = new HashMap<>();
+    private final Map<String, NavigableMap<Long, Map<String, Contents>>> pasts = new TreeMap<>();
 
     private final List<String> violations = new ArrayList<>();
     private long comparisons;
@@ -79,7 +78,7 @@ final class CatchUpCheck {
     /** Returns the call as its receiver understands it. A comparison begins with a handshake. */
     PeerCall onCall(final SimulatedNode caller, final PeerCall call) {
         if (call.ranges() == null && call.start().length == 0 && call.keys().isEmpty()) {
-            final Map<String, Contents> all = new HashMap<>();
+            final Map<String, Contents> all = new TreeMap<>();
             cluster.nodes().stream()
                     .filter(SimulatedNode::votes)
                     .forEach(node -> all.put(node.name(), contentsOf(node)));
@@ -127,7 +126,7 @@ final class CatchUpCheck {
         final Long inThatMs = past.higherKey(latestNs - MS_NS);
         final Long beganNs = inThatMs != null && inThatMs <= latestNs ? inThatMs : past.floorKey(latestNs);
         if (beganNs != null) {
-            check(node, past.getOrDefault(beganNs, Map.of()), age);
+            check(node, past.getOrDefault(beganNs, new TreeMap<>()), age);
             past.headMap(beganNs).clear();
         }
     }

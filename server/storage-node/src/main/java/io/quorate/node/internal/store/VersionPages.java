@@ -9,7 +9,7 @@ import io.quorate.version.Versions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,7 +54,7 @@ public final class VersionPages {
     /** The first records within the ranges and the span that the caller has not listed, or has listed with a lower version. */
     public Page readNewer(
             final TokenRanges ranges, final Range span, final List<PeerEntry> listed, final int limitCount) {
-        final Map<ByteBuffer, PeerEntry> theirs = new HashMap<>(2 * listed.size());
+        final Map<ByteBuffer, PeerEntry> theirs = new LinkedHashMap<>(2 * listed.size());
         listed.forEach(entry -> theirs.put(ByteBuffer.wrap(entry.key()), entry));
         final Filling page = new Filling(limitCount);
         try {

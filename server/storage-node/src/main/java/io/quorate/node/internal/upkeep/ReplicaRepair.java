@@ -16,6 +16,7 @@ import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,7 +77,7 @@ final class ReplicaRepair {
     private int scheduleCount;
 
     /** So that a lasting fault is logged once, and not every minute. */
-    private Map<String, String> lastSkipped = Map.of();
+    private Map<String, String> lastSkipped = new TreeMap<>();
 
     private volatile RepairState state = new RepairState(0, false, RepairScope.DEFAULT, 0, 0, 0, List.of());
 
