@@ -53,6 +53,11 @@ public final class HashTree {
         leaves.getAndAccumulate(TreeLeaves.leafOf(token), digest, (leaf, change) -> leaf ^ change);
     }
 
+    /** Touches a token's leaf. The caller keeps the result, since the compiler would drop a load that nothing uses. */
+    int prefetch(final long token) {
+        return (int) leaves.getPlain(TreeLeaves.leafOf(token));
+    }
+
     /**
      * A visitor that adds every record of a scan.
      *

@@ -178,6 +178,10 @@ public final class MemoryEngine implements StorageEngine {
     @Override
     public void store(final ReplicaRequest request, final NodeReply reply) {
         final Lookup key = keyOf(request, reply);
+        final NodeFrame frame = reply.openFrame();
+        if (frame != null) {
+            frame.keys().noteStore();
+        }
         Written written;
         do {
             final Segment segment = segments.lockToWrite(key);
@@ -289,7 +293,16 @@ public final class MemoryEngine implements StorageEngine {
     }
 
     void prefetch(final KeyBatch keys) {
-        segments.prefetch(keys, keys.hashAll(ringHash, hash));
+        final int count = keys.hashAll(ringHash, hash);
+        if (tree != null && keys.takeHasStored()) {
+            // The atomic update of a leaf would wait for its cache miss alone.
+            int sum = 0;
+            for (int i = 0; i < count; i++) {
+                sum += tree.prefetch(keys.token(i));
+            }
+            keys.keep(sum);
+        }
+        segments.prefetch(keys, count);
     }
 
     // ---- reads

@@ -48,6 +48,7 @@ public final class KeyBatch {
     private int atomicCount;
     private int hashedCount;
 
+    private boolean hasStored;
     private int next;
     private int arrayOffset;
 
@@ -118,6 +119,21 @@ public final class KeyBatch {
     /** Stores the sum of a prefetch's loads, since the compiler would drop loads that nothing uses. */
     public void keep(final int sum) {
         loaded = sum;
+    }
+
+    public void noteStore() {
+        hasStored = true;
+    }
+
+    /** Whether a store has come since the last call. The next batch of a loop is probably like its last one. */
+    public boolean takeHasStored() {
+        final boolean had = hasStored;
+        hasStored = false;
+        return had;
+    }
+
+    public long token(final int index) {
+        return tokens[index];
     }
 
     /** Valid until the next call. */
