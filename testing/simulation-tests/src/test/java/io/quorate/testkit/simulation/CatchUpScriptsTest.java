@@ -693,6 +693,7 @@ final class CatchUpScriptsTest {
         node(0).refusesWrites = true;
 
         runSeconds(1_000);
+        assertTrue(ageOf(0).isBehind());
         assertTrue(ageOf(0).behind().contains("it is full"), ageOf(0).behind());
         assertTrue(meter(0, "quorate.node.pulled") < 17 * 2 * 5_000, "it pulls each page once per comparison");
         assertFalse(ageOf(1).isBehind());
