@@ -29,9 +29,10 @@ final class HedgeRule {
     /**
      * Also tells the planner which replicas are late.
      *
+     * @param leftNs the time until the get's deadline
      * @param hasTimeToWait whether a later hedge would still be in time
      */
-    boolean allows(final long waitedNs, final boolean isLastChance, final boolean hasTimeToWait) {
+    boolean allows(final long waitedNs, final long leftNs, final boolean isLastChance, final boolean hasTimeToWait) {
         boolean awaitsLargeValue = false;
         boolean awaitsSilentReplica = false;
         boolean hasOtherReplica = false;
@@ -46,6 +47,10 @@ final class HedgeRule {
                 hasOtherReplica = true;
                 hasFasterReplica |= isFarFaster(node, waitedNs);
             }
+        }
+        // A hedge whose answer would come after the deadline only fills the links.
+        if (awaitsLargeValue && leftNs < permit.baselineRttNs()) {
+            return reads.denyHedge();
         }
         final boolean cannotWait = isLastChance && !hasTimeToWait;
         // Under overload, a busy replica seems silent too.

@@ -547,7 +547,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         final long waitedNs = elapsedNs() - queuedNs;
         // The next chance comes after half an attempt, and must leave about half of the time.
         final long leftNs = request.finalDeadlineNs() - state.nowNs();
-        return hedgeRule.allows(waitedNs, isLastChance, leftNs - waitedNs >= setup.attemptTimeoutNs() / 2);
+        return hedgeRule.allows(waitedNs, leftNs, isLastChance, leftNs - waitedNs >= setup.attemptTimeoutNs() / 2);
     }
 
     @Override

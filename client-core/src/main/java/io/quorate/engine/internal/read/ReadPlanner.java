@@ -292,6 +292,12 @@ public final class ReadPlanner {
         return mayHedge(mustHedge, largeBudget, largeCount);
     }
 
+    /** Counts a late get that may not hedge, whatever the budget holds. Returns false. */
+    public boolean denyHedge() {
+        metrics.increment(Counter.HEDGES_DENIED);
+        return false;
+    }
+
     private boolean mayHedge(final boolean mustHedge, final HedgeBudget payer, final long earnedBy) {
         final boolean hedges = (!overload.isShedding() && payer.take(earnedBy)) || mustHedge;
         metrics.increment(hedges ? Counter.HEDGES : Counter.HEDGES_DENIED);

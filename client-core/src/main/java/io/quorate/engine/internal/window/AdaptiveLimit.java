@@ -79,6 +79,9 @@ public final class AdaptiveLimit {
     /** The time that a waiter needs; 0 unless the limit is controlled. */
     private volatile long neededNs;
 
+    /** The longest round trip that a controlled limit causes on purpose. */
+    private volatile long peakRttNs;
+
     private @Nullable Aimd control;
     private long endedNs;
     private long waitedNs;
@@ -154,7 +157,7 @@ public final class AdaptiveLimit {
 
     /** Whether the nodes answer late, and are not just silent. */
     boolean isServedSlowly(final long nowNs) {
-        return answers.wasOneLateWithin(isControlled() ? LatestAnswers.DRAINING_TIMEOUTS : 1, nowNs);
+        return answers.wasOneLateWithin(holdsCallsBack() ? LatestAnswers.DRAINING_TIMEOUTS : 1, nowNs);
     }
 
     synchronized boolean isServedPromptly(final long nowNs) {
@@ -221,7 +224,7 @@ public final class AdaptiveLimit {
         if (isControlled() || nowNs - openUntilNs <= 0) {
             return;
         }
-        // So few are no load. A quiet client must keep its full window for a burst.
+        // So few operations cannot overload the nodes. A quiet client must keep its full window for a burst.
         if (load.inFlight() <= Bound.LOWEST / 2 && !load.hasWaiters()) {
             open(nowNs);
         } else if (stage == Stage.OPEN) {
@@ -251,11 +254,19 @@ public final class AdaptiveLimit {
         return nowNs - nextCheckNs >= 0 && isAdaptive;
     }
 
-    /** Takes the round trip of a request outside the window, which is all that a client knows before its first answer. */
-    synchronized void onFirstRoundTrip(final long rttNs) {
-        if (answers.rttNs() == 0) {
+    boolean hasHadAnswer() {
+        return answers.rttNs() != 0;
+    }
+
+    /**
+     * Takes the round trip of a request outside the window, which is all that a limit knows before its first answer.
+     *
+     * @param mayHaveQueued whether that request may have waited behind the client's operations
+     */
+    synchronized void onRingAnswer(final long rttNs, final boolean mayHaveQueued) {
+        if (!hasHadAnswer()) {
             baseline.lowerTo(rttNs);
-            baseline.raiseTo(rttNs);
+            baseline.raiseTo(mayHaveQueued ? 0 : rttNs);
         }
     }
 
@@ -306,6 +317,7 @@ public final class AdaptiveLimit {
             return;
         }
         if (control != null) {
+            control.tolerate(delayByLargeValuesNs());
             control.onEnd(isInTime, flight, nowNs);
             follow(control);
             tick(nowNs);
@@ -313,10 +325,20 @@ public final class AdaptiveLimit {
             onAnswer(flight, rttNs, nowNs);
         } else if (showsOverload(end, flight, nowNs)) {
             beginControl(Math.max(rttNs, answers.rttNs()), nowNs);
+        } else if (isVictimOfBound(flight, nowNs)) {
+            limit = bound.approach(load.capacity(), flight.weight());
         }
-        if (!isInTime) {
+        if (!isInTime && !isRestOfBurst(flight, nowNs)) {
             shedding.onFailure(flight.timeoutNs(), nowNs);
         }
+    }
+
+    /**
+     * Whether an operation has timed out in the queue that it met before the first cut, while the nodes still answer others in time. That
+     * does not show a lasting overload, so the waiters keep their chance.
+     */
+    private boolean isRestOfBurst(final Flight flight, final long nowNs) {
+        return shedding.controlledNs(flight.sentNs()) < 0 && answers.silenceNs(nowNs) < scale.timeoutNs() / 2;
     }
 
     private void onAnswer(final Flight flight, final long rttNs, final long nowNs) {
@@ -352,6 +374,17 @@ public final class AdaptiveLimit {
         }
     }
 
+    /**
+     * Whether an operation has timed out because it waited for the bound, and not for the nodes. Only answers would otherwise raise the
+     * bound, and a distant client gets none while all its operations begin too late.
+     */
+    private boolean isVictimOfBound(final Flight flight, final long nowNs) {
+        return stage == Stage.BOUNDED
+                && load.hasWaiters()
+                && baseline.isPrompt(flight.rttNs(nowNs))
+                && !scale.isHurried(flight.timeoutNs());
+    }
+
     /** Whether a timeout is due to queues at all nodes, and not to an outage, a few slow nodes, or a hurried caller. */
     private boolean showsOverload(final End end, final Flight flight, final long nowNs) {
         final boolean hasLoad = load.inFlight() >= Bound.LOWEST || load.hasWaiters();
@@ -378,6 +411,15 @@ public final class AdaptiveLimit {
         return false;
     }
 
+    /** The delay that this client's own overload by large values adds to its small calls. Fewer small calls would not lower it. */
+    private long delayByLargeValuesNs() {
+        long delayNs = 0;
+        for (final AdaptiveLimit large : ofLargeValues) {
+            delayNs = large.isControlled() && large.load.inFlight() > 0 ? Math.max(delayNs, large.peakRttNs) : delayNs;
+        }
+        return delayNs;
+    }
+
     private void beginControl(final long rttNs, final long nowNs) {
         final double rate = Math.max(answers.servedRate(), bound.formerRate());
         shedding.onControl(nowNs);
@@ -389,6 +431,7 @@ public final class AdaptiveLimit {
     private void follow(final Aimd present) {
         limit = present.limit();
         neededNs = present.neededNs();
+        peakRttNs = present.peakRttNs();
     }
 
     /** Opens a controlled limit once no call waits, and none has run out of time for a while. */

@@ -49,6 +49,9 @@ final class Aimd {
     /** A delay that cuts did not lower, although some answers are quicker. Each later cut halves it. */
     private long toleratedNs;
 
+    /** A delay that the client's large values cause. */
+    private long ofLargeValuesNs;
+
     private @Nullable Undo undo;
 
     Aimd(final Scale scale, final SizeClass size, final BaselineRtt baseline, final Onset onset, final long nowNs) {
@@ -76,6 +79,16 @@ final class Aimd {
         final double distanceNs = Math.min(meanDurationNs, baseline.distanceNs() * meanRoundTrips);
         return (long)
                 (distanceNs + 2 * Math.max(0.75 * scale.queueNs(), (meanDurationNs - distanceNs) * (1 + 2 / limit)));
+    }
+
+    /** The goal, and what one more operation adds to it before the next cut. */
+    long peakRttNs() {
+        return Math.min(scale.timeoutNs() / 2, goalNs() + baseline.lowestNs() - baseline.distanceNs());
+    }
+
+    /** Lets the delay that the client's large values cause count as part of the baseline RTT. */
+    void tolerate(final long delayNs) {
+        ofLargeValuesNs = delayNs;
     }
 
     /** Whether the nodes' queues are nearly empty. */
@@ -138,7 +151,7 @@ final class Aimd {
     }
 
     private long usualNs() {
-        return Math.max(baseline.usualNs(), toleratedNs);
+        return Math.max(baseline.usualNs(), Math.max(toleratedNs, ofLargeValuesNs));
     }
 
     /**
@@ -157,7 +170,7 @@ final class Aimd {
     /** A little jitter does not count. It differs among clients, and the one with the highest goal would starve the others. */
     private long goalNs() {
         final long ownNs = Math.max(baseline.lowestNs(), baseline.usualNs() - scale.promptNs() / 2);
-        return Math.max(ownNs, toleratedNs) + allowedQueueNs();
+        return Math.max(ownNs, Math.max(toleratedNs, ofLargeValuesNs)) + allowedQueueNs();
     }
 
     private boolean isIdle(final double rttNs) {

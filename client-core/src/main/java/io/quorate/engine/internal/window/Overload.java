@@ -44,7 +44,8 @@ public final class Overload {
 
     /** Takes the round trip of a request for the ring. So a distant client knows its baseline RTT before its first call. */
     public void onRingAnswer(final long rttNs) {
-        limits.forEach(limit -> limit.onFirstRoundTrip(rttNs));
+        final boolean mayHaveQueued = limits.stream().anyMatch(AdaptiveLimit::hasHadAnswer);
+        limits.forEach(limit -> limit.onRingAnswer(rttNs, mayHaveQueued));
     }
 
     /** Takes a call that a full client refuses. Returns whether the cluster is the cause, and counts it if so. */

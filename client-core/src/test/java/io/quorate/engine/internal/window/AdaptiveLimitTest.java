@@ -64,11 +64,58 @@ final class AdaptiveLimitTest {
 
     @Test
     void shouldStayOpenWhenTheRingRequestHasShownTheDistance() {
-        limit.onFirstRoundTrip(600 * MS);
+        limit.onRingAnswer(600 * MS, false);
         rig.startAfter(1_000, 1);
         rig.startAfter(700, 500);
 
         assertEquals(NONE, limit.get());
+    }
+
+    @Test
+    void shouldKeepItsBaselineRttWhenTheRingRequestMayHaveWaitedBehindOtherCalls() {
+        limit.onRingAnswer(10 * MS, false);
+        limit.onRingAnswer(1_200 * MS, true);
+
+        assertEquals(10 * MS, limit.baselineRttNs());
+    }
+
+    @Test
+    void shouldRaiseItsBoundWhenAnOperationTimesOutBecauseItWaitedForTheBound() {
+        limit.onRingAnswer(600 * MS, false);
+        rig.startAfter(1_000, 100);
+        rig.hasWaiters = true;
+
+        rig.end(End.TIMED_OUT, 500);
+
+        assertEquals(104, limit.get());
+    }
+
+    @Test
+    void shouldNotCutSmallCallsWhenItsOwnLargeValuesCauseTheDelay() {
+        final LimitRig large = new LimitRig(SizeClass.LARGE, true).overloaded();
+        rig.overloaded().hasWaiters = true;
+        limit.shareLinksWith(List.of(limit, large.limit));
+        final int before = limit.get();
+
+        rig.pass(3_000);
+        rig.end(End.ANSWERED, 600);
+        assertTrue(limit.get() >= before, limit.get() + " after " + before);
+
+        large.inFlight = 0;
+        rig.end(End.ANSWERED, 600);
+        assertTrue(limit.get() < before, limit.get() + " after " + before);
+    }
+
+    @Test
+    void shouldCountTheNodesAsSlowWhenCallsWaitForTheBoundWhileAQueueDrains() {
+        rig.startAfter(200, 100);
+        rig.end(End.ANSWERED, 200);
+        rig.pass(3_000);
+        assertFalse(limit.isServedSlowly(rig.nowNs));
+
+        rig.hasWaiters = true;
+
+        assertTrue(limit.isServedSlowly(rig.nowNs));
     }
 
     @Test

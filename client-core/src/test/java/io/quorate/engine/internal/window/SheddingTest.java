@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.engine.internal.window.AdaptiveLimit.End;
 import org.junit.jupiter.api.Test;
 
 final class SheddingTest {
@@ -28,6 +29,18 @@ final class SheddingTest {
 
         assertFalse(sheds(260, null));
         assertTrue(sheds(240, null));
+    }
+
+    @Test
+    void shouldLetWaitersTakeTheirChanceWhenOnlyTheRestOfABurstTimesOut() {
+        rig.startAfter(500, 100);
+        rig.pass(1_500);
+        rig.end(End.ANSWERED, 1_900);
+
+        rig.end(End.TIMED_OUT, 2_000);
+
+        assertTrue(rig.limit.isControlled());
+        assertFalse(sheds(510, null));
     }
 
     @Test

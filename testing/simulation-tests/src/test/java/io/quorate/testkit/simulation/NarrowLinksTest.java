@@ -38,11 +38,13 @@ final class NarrowLinksTest {
         assertRecovers(new Disturbance(SEED, distant, gets, 0.1, 0.1, Disturbance.Kind.CONGESTION, 3, 2 * SECOND));
     }
 
-    @Test
-    void shouldRecoverFromAStallWhenGetsTakeHalfOfTheLinks() {
+    /** With all but the first seed, the client takes the stall for distance. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 11, 24, 41, 48})
+    void shouldRecoverFromAStallWhenGetsTakeHalfOfTheLinks(final long seed) {
         final List<CallStream> gets = List.of(new CallStream(0, Job.GET, 10_000, 260));
 
-        assertRecovers(new Disturbance(SEED, NEAR, gets, 0.45, 0.05, Disturbance.Kind.STALL, 1, 1_500 * MS));
+        assertRecovers(new Disturbance(seed, NEAR, gets, 0.45, 0.05, Disturbance.Kind.STALL, 1, 1_500 * MS));
     }
 
     /** The clients are distant. Their updates meet rounds that they have abandoned, or their limits have few rounds in which to grow. */
@@ -112,6 +114,30 @@ final class NarrowLinksTest {
 
         final long hedges = load.clients.get(0).engine().metrics().value(Counter.HEDGES);
         assertTrue(hedges <= load.ended.size() / 10, hedges + " of " + load.ended.size() + ", with seed " + SEED);
+    }
+
+    @Test
+    void shouldNotHedgeWhenTheAnswerWouldComeAfterTheDeadline() {
+        final CallStream gets = new CallStream(0, Job.GET, 10_000, 50);
+        final LoadedCluster load =
+                new Deployment(3, 1, Crowd.TIMEOUT_NS, 1_200 * MS, MS).start(SEED, true, List.of(gets));
+
+        gets.offer(load, load.world.random("calls"), load.world.nowNs(), load.world.nowNs() + 60 * SECOND);
+        load.run(62 * SECOND);
+
+        // The budget has a thousand saved hedges, and earns one for ten gets.
+        final long hedges = load.clients.get(0).engine().metrics().value(Counter.HEDGES);
+        assertTrue(
+                hedges <= 1_000 + load.ended.size() / 10, hedges + " of " + load.ended.size() + ", with seed " + SEED);
+    }
+
+    @Test
+    void shouldServeMostSmallCallsWhenOneLargeValueHoldsALinkForAQuarterOfTheTimeout() {
+        final LargeOverload overload = LargeOverload.draw(50_427);
+
+        final LargeOverload.Figures figures = overload.run(true);
+
+        assertTrue(figures.smallFailed() < figures.smallCalls() / 3, overload + ": " + figures);
     }
 
     @ParameterizedTest
