@@ -15,10 +15,6 @@ final class OverloadFigures {
     private OverloadFigures() {}
 
     /** For a page from which this path leads to the docs. */
-    static String picture(final String pathToDocs) {
-        return "![" + TITLE + "](" + pathToDocs + CHART + ")";
-    }
-
     static String table(final Row results) {
         final List<Row> points = results.rows(OverloadComparison.SECTION);
         final List<Column<Double>> columns = new ArrayList<>();
@@ -27,7 +23,7 @@ final class OverloadFigures {
                 .map(point -> point.text("side"))
                 .distinct()
                 .forEach(side -> columns.add(new Column<>(side, offered -> succeeded(points, side, offered))));
-        return picture("") + "\n\n"
+        return "![" + TITLE + "](" + CHART + ")\n\n"
                 + Markdown.table(
                         points.stream()
                                 .map(point -> point.number("offered"))

@@ -28,7 +28,7 @@ final class Pages {
     private static final List<Block> BLOCKS = List.of(
             new Block(README, Part.HEADLINE, results -> "![" + CHART_TEXT + "](" + CHART + ")"),
             new Block(README, Part.PAUSES, Pages::pausePicture),
-            new Block(README, Part.OVERLOAD, results -> OverloadFigures.picture("docs/")),
+            new Block(README, Part.QUORUMS, QuorumTable::of),
             new Block(README, "kills", Part.CLUSTERS, Tables::kills),
             new Block(PERFORMANCE, Part.HEADLINE, JobFigures::throughput),
             new Block(PERFORMANCE, "wait", Part.HEADLINE, JobFigures::replicatedWrites),
