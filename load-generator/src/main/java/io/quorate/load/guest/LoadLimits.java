@@ -22,7 +22,7 @@ final class LoadLimits {
      * What the cap was set by.
      *
      * @param bufferBytes what the operations in flight usually take
-     * @param overwrites lasts through the warm-up and all loads; null if no few values can fill a server
+     * @param overwrites tracks how overwritten keys grow, through the warm-up and all loads; null if the values are too small for a few of them to fill a server
      */
     private record Budget(
             long bufferBytes,

@@ -33,7 +33,7 @@ public final class ReplicaEvents implements ReplyListener {
     private ReplicaTraffic before = ReplicaTraffic.NONE;
 
     /**
-     * Connects a client that is still to be built with what records.
+     * Creates a listener that passes the replies of a client to the recorder. Give it to the client when that is built.
      *
      * @param events takes everything else that a report should know of
      */

@@ -48,7 +48,7 @@ public final class WriteGuard {
         this.shards = shards;
     }
 
-    /** The first indices of a range, which people would choose, and others up to its last. */
+    /** Chooses the key indices to check: the first few of the range, which a person would most likely have used, and others spread evenly up to the last. */
     static IntStream sample(final int from, final int to) {
         final long count = (long) to - from;
         return IntStream.concat(

@@ -146,11 +146,11 @@ public final class Calls {
                 && !isOverLimit(small.bytes() + otherSmallBytes + largeBytes, entryBytes);
     }
 
-    /** A single request is always within the limit, or it could never be sent. */
     QueuedBytes queued() {
         return queued;
     }
 
+    /** A single request is always within the limit, or it could never be sent. */
     private boolean isOverLimit(final long queuedBytes, final long moreBytes) {
         return queuedBytes + moreBytes > limits.maxQueuedBytes() && queuedBytes > 0;
     }

@@ -81,7 +81,7 @@ public final class ConnectionGate extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A blocked address would try again as soon as its connection is closed. So that waits, unread. */
+    /** A blocked address would reconnect as soon as its connection is closed. So its connection stays open for a while, and is never read. */
     @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
     private void refuse(final ChannelHandlerContext context, final Channel connection) {
         if (held.size() < MAX_HELD && limit.isBlocked(connection)) {
