@@ -115,7 +115,7 @@ public enum Counter {
 
     /** Gets that asked the remaining replicas, or for further values, because a reply was late. */
     HEDGES,
-    /** Times that the hedge budget made a late get wait. */
+    /** Times that a late get had to wait, because the hedge budget was used up or a hedge would have come too late. */
     HEDGES_DENIED,
     /** Values that gets asked a replica for after it had sent only its version. */
     VALUE_FETCHES,

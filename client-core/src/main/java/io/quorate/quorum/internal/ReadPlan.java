@@ -10,7 +10,8 @@ import io.quorate.transport.ReplicaRequest;
  *
  * <p><b>Guarantee.</b> The get hedges before half of its time, or of an attempt's, is over. From then on it asks for
  * all that could help it, so it needs no more replicas than a get without a plan. It may need more time. Only the get of a large
- * value may wait longer: for about half of its time, and under overload for as long as its replica answers others. See {@link Effects#mayHedge}.
+ * value may wait longer: for about half of its time, and under overload for as long as its replica answers others. It does not hedge
+ * if less than a round trip is left. See {@link Effects#mayHedge}.
  *
  * <p><b>Threads.</b> Not thread-safe; belongs to one {@link OperationState}. <b>Allocation.</b> At its first use.
  *

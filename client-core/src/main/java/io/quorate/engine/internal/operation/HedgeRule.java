@@ -37,6 +37,7 @@ final class HedgeRule {
         boolean awaitsSilentReplica = false;
         boolean hasOtherReplica = false;
         boolean hasFasterReplica = false;
+        boolean hasQuickReplica = false;
         for (int i = 0; i < replicas.count(); i++) {
             final Node node = replicas.node(i);
             if (state.isOutstanding(i)) {
@@ -46,10 +47,12 @@ final class HedgeRule {
             } else if (!node.isSilent(state.nowNs())) {
                 hasOtherReplica = true;
                 hasFasterReplica |= isFarFaster(node, waitedNs);
+                hasQuickReplica |= FAR_FASTER * node.readSpeed().latestNs() <= leftNs;
             }
         }
-        // A hedge whose answer would come after the deadline only fills the links.
-        if (awaitsLargeValue && leftNs < permit.baselineRttNs()) {
+        // A hedge only fills the links if the get is not late yet, or if its answer would come after the deadline.
+        // The baseline RTT also contains slow writes, so a quick read overrules it.
+        if (awaitsLargeValue && Math.min(waitedNs, leftNs) < permit.baselineRttNs() && !hasQuickReplica) {
             return reads.denyHedge();
         }
         final boolean cannotWait = isLastChance && !hasTimeToWait;

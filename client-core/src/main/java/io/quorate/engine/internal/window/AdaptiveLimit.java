@@ -79,9 +79,6 @@ public final class AdaptiveLimit {
     /** The time that a waiter needs; 0 unless the limit is controlled. */
     private volatile long neededNs;
 
-    /** The longest round trip that a controlled limit causes on purpose. */
-    private volatile long peakRttNs;
-
     private @Nullable Aimd control;
     private long endedNs;
     private long waitedNs;
@@ -254,8 +251,8 @@ public final class AdaptiveLimit {
         return nowNs - nextCheckNs >= 0 && isAdaptive;
     }
 
-    boolean hasHadAnswer() {
-        return answers.rttNs() != 0;
+    boolean hasOperationsInFlight() {
+        return load.inFlight() > 0;
     }
 
     /**
@@ -264,7 +261,7 @@ public final class AdaptiveLimit {
      * @param mayHaveQueued whether that request may have waited behind the client's operations
      */
     synchronized void onRingAnswer(final long rttNs, final boolean mayHaveQueued) {
-        if (!hasHadAnswer()) {
+        if (answers.rttNs() == 0) {
             baseline.lowerTo(rttNs);
             baseline.raiseTo(mayHaveQueued ? 0 : rttNs);
         }
@@ -310,6 +307,8 @@ public final class AdaptiveLimit {
         endedNs = nowNs;
         if (end == End.FAILED) {
             brokenUntilNs = nowNs + scale.timeoutNs();
+        } else if (end != End.ANSWERED && rttNs > scale.horizonNs()) {
+            baseline.onTimeout();
         }
         final boolean isInTime = end == End.ANSWERED || end == End.FAILED;
         if (control != null && !isInTime && answers.haveOvertaken(flight)) {
@@ -325,7 +324,7 @@ public final class AdaptiveLimit {
             onAnswer(flight, rttNs, nowNs);
         } else if (showsOverload(end, flight, nowNs)) {
             beginControl(Math.max(rttNs, answers.rttNs()), nowNs);
-        } else if (isVictimOfBound(flight, nowNs)) {
+        } else if (end == End.TIMED_OUT && isVictimOfBound(flight, nowNs)) {
             limit = bound.approach(load.capacity(), flight.weight());
         }
         if (!isInTime && !isRestOfBurst(flight, nowNs)) {
@@ -411,11 +410,17 @@ public final class AdaptiveLimit {
         return false;
     }
 
-    /** The delay that this client's own overload by large values adds to its small calls. Fewer small calls would not lower it. */
+    /**
+     * The round trip of a small call that waits on a link behind this client's large values. Fewer small calls would not shorten it. Only
+     * the quickest answer of the overload tells how long a large value takes, since the others may contain a queue that small calls have caused.
+     */
     private long delayByLargeValuesNs() {
         long delayNs = 0;
         for (final AdaptiveLimit large : ofLargeValues) {
-            delayNs = large.isControlled() && large.load.inFlight() > 0 ? Math.max(delayNs, large.peakRttNs) : delayNs;
+            if (large.isControlled() && large.load.inFlight() > 0) {
+                final long onLinkNs = Math.max(0, large.answers.quickestRttNs() - baseline.lowestNs());
+                delayNs = Math.max(delayNs, baseline.lowestNs() + onLinkNs * (large.load.inFlight() + 1));
+            }
         }
         return delayNs;
     }
@@ -423,6 +428,7 @@ public final class AdaptiveLimit {
     private void beginControl(final long rttNs, final long nowNs) {
         final double rate = Math.max(answers.servedRate(), bound.formerRate());
         shedding.onControl(nowNs);
+        answers.forgetQuickest();
         control = new Aimd(scale, size, baseline, new Aimd.Onset(load.inFlight(), rate, rttNs, answers.rttNs()), nowNs);
         follow(control);
         stage = Stage.CONTROLLED;
@@ -431,7 +437,6 @@ public final class AdaptiveLimit {
     private void follow(final Aimd present) {
         limit = present.limit();
         neededNs = present.neededNs();
-        peakRttNs = present.peakRttNs();
     }
 
     /** Opens a controlled limit once no call waits, and none has run out of time for a while. */

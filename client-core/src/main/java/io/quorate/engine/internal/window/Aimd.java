@@ -81,14 +81,10 @@ final class Aimd {
                 (distanceNs + 2 * Math.max(0.75 * scale.queueNs(), (meanDurationNs - distanceNs) * (1 + 2 / limit)));
     }
 
-    /** The goal, and what one more operation adds to it before the next cut. */
-    long peakRttNs() {
-        return Math.min(scale.timeoutNs() / 2, goalNs() + baseline.lowestNs() - baseline.distanceNs());
-    }
-
     /** Lets the delay that the client's large values cause count as part of the baseline RTT. */
     void tolerate(final long delayNs) {
-        ofLargeValuesNs = delayNs;
+        // All phases of an operation must still fit into its timeout.
+        ofLargeValuesNs = Math.min(delayNs, (long) (scale.horizonNs() / meanRoundTrips) - scale.queueNs());
     }
 
     /** Whether the nodes' queues are nearly empty. */

@@ -74,6 +74,12 @@ final class BaselineRtt {
         periodSumNs += rttNs;
     }
 
+    /** The answers of a period with a timeout look level only because the slower ones are missing. */
+    void onTimeout() {
+        periodCount = 0;
+        lastPeriodMeanNs = 0;
+    }
+
     private void endPeriod(final long meanNs) {
         if (meanNs <= lastPeriodMeanNs + scale.promptNs() / 2 && scale.areAlike(meanNs, lastPeriodMeanNs)) {
             usualNs = meanNs;

@@ -60,7 +60,9 @@ final class Bound {
             // The keys of one batch are one load, not a rising one.
             levelInFlight = flight.inFlight();
         }
-        return flight.inFlight() > 3L * Math.max(2, levelInFlight)
+        // The backlog of a stall can look the same. A baseline RTT near the timeout would then hide an overload.
+        return rttNs < scale.horizonNs() - scale.queueNs()
+                && flight.inFlight() > 3L * Math.max(2, levelInFlight)
                 && apartNs >= scale.promptNs() / 2
                 && flight.sentNs() - beganNs < rttNs;
     }

@@ -17,6 +17,9 @@ final class LatestAnswers {
 
     private volatile long durationNs;
     private volatile long lateNs;
+    /** 0 before the first answer, and after {@link #forgetQuickest}. */
+    private volatile long quickestRttNs;
+
     private double servedRate;
     private long answeredNs;
     private long timelyNs;
@@ -38,6 +41,9 @@ final class LatestAnswers {
         answeredNs = nowNs;
         rttNs = flight.rttNs(nowNs);
         durationNs = flight.durationNs(nowNs);
+        if (quickestRttNs == 0 || rttNs < quickestRttNs) {
+            quickestRttNs = rttNs;
+        }
         servedRate = (double) flight.inFlight() / durationNs;
         if (rttNs > scale.promptNs()) {
             lateNs = nowNs;
@@ -56,6 +62,15 @@ final class LatestAnswers {
 
     long rttNs() {
         return rttNs;
+    }
+
+    /** The links may have become slower, so the answers so far say nothing about them. */
+    void forgetQuickest() {
+        quickestRttNs = 0;
+    }
+
+    long quickestRttNs() {
+        return quickestRttNs;
     }
 
     long durationNs() {

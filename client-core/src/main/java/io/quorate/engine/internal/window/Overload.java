@@ -44,7 +44,7 @@ public final class Overload {
 
     /** Takes the round trip of a request for the ring. So a distant client knows its baseline RTT before its first call. */
     public void onRingAnswer(final long rttNs) {
-        final boolean mayHaveQueued = limits.stream().anyMatch(AdaptiveLimit::hasHadAnswer);
+        final boolean mayHaveQueued = limits.stream().anyMatch(AdaptiveLimit::hasOperationsInFlight);
         limits.forEach(limit -> limit.onRingAnswer(rttNs, mayHaveQueued));
     }
 

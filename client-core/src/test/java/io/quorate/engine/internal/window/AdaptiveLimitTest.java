@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.engine.internal.window.AdaptiveLimit.End;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class AdaptiveLimitTest {
     private final LimitRig rig = new LimitRig();
@@ -92,18 +94,24 @@ final class AdaptiveLimitTest {
 
     @Test
     void shouldNotCutSmallCallsWhenItsOwnLargeValuesCauseTheDelay() {
-        final LimitRig large = new LimitRig(SizeClass.LARGE, true).overloaded();
+        assertTrue(limitAfterALateAnswerBesideLargeValuesOf(300) >= 6);
+    }
+
+    @Test
+    void shouldCutSmallCallsWhenItsLargeValuesTakeNoTimeOnTheLink() {
+        assertEquals(3, limitAfterALateAnswerBesideLargeValuesOf(1));
+    }
+
+    private int limitAfterALateAnswerBesideLargeValuesOf(final long quickestMs) {
+        final LimitRig large = new LimitRig(SizeClass.LARGE, true);
+        large.overloaded().inFlight = 1;
+        large.end(End.ANSWERED, quickestMs);
+        assertTrue(large.limit.isControlled());
         rig.overloaded().hasWaiters = true;
         limit.shareLinksWith(List.of(limit, large.limit));
-        final int before = limit.get();
-
         rig.pass(3_000);
         rig.end(End.ANSWERED, 600);
-        assertTrue(limit.get() >= before, limit.get() + " after " + before);
-
-        large.inFlight = 0;
-        rig.end(End.ANSWERED, 600);
-        assertTrue(limit.get() < before, limit.get() + " after " + before);
+        return limit.get();
     }
 
     @Test
@@ -116,6 +124,18 @@ final class AdaptiveLimitTest {
         rig.hasWaiters = true;
 
         assertTrue(limit.isServedSlowly(rig.nowNs));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ANSWERED, 1400", "TIMED_OUT, 0"})
+    void shouldTakeALevelDelayForDistanceOnlyWhenNoOperationTimesOut(final End ofSlowest, final long baselineMs) {
+        for (int step = 0; step < 10; step++) {
+            rig.pass(500);
+            rig.end(End.ANSWERED, 1_400);
+            rig.end(ofSlowest, ofSlowest == End.ANSWERED ? 1_400 : 2_000);
+        }
+
+        assertEquals(baselineMs * MS, limit.baselineRttNs());
     }
 
     @Test

@@ -38,9 +38,9 @@ final class NarrowLinksTest {
         assertRecovers(new Disturbance(SEED, distant, gets, 0.1, 0.1, Disturbance.Kind.CONGESTION, 3, 2 * SECOND));
     }
 
-    /** With all but the first seed, the client takes the stall for distance. */
+    /** With all but the first seed, the backlog of the stall looks like distance. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 11, 24, 41, 48})
+    @ValueSource(longs = {1, 11, 24, 105, 166})
     void shouldRecoverFromAStallWhenGetsTakeHalfOfTheLinks(final long seed) {
         final List<CallStream> gets = List.of(new CallStream(0, Job.GET, 10_000, 260));
 
@@ -122,13 +122,11 @@ final class NarrowLinksTest {
         final LoadedCluster load =
                 new Deployment(3, 1, Crowd.TIMEOUT_NS, 1_200 * MS, MS).start(SEED, true, List.of(gets));
 
-        gets.offer(load, load.world.random("calls"), load.world.nowNs(), load.world.nowNs() + 60 * SECOND);
-        load.run(62 * SECOND);
+        gets.offer(load, load.world.random("calls"), load.world.nowNs(), load.world.nowNs() + 10 * SECOND);
+        load.run(12 * SECOND);
 
-        // The budget has a thousand saved hedges, and earns one for ten gets.
         final long hedges = load.clients.get(0).engine().metrics().value(Counter.HEDGES);
-        assertTrue(
-                hedges <= 1_000 + load.ended.size() / 10, hedges + " of " + load.ended.size() + ", with seed " + SEED);
+        assertTrue(hedges <= load.ended.size() / 10, hedges + " of " + load.ended.size() + ", with seed " + SEED);
     }
 
     @Test
