@@ -3,10 +3,8 @@ package io.quorate.system.project;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.system.Project;
-import io.quorate.testkit.server.Installed;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a copy of the scripts in {@code .ci}, with stand-ins for Maven and the other programs. */
 @Tag("slow")
-@EnabledOnOs({OS.LINUX, OS.MAC})
+@EnabledOnOs(OS.LINUX)
 final class GateTest {
 
     private static final int TIMEOUT_S = 120;
@@ -46,7 +44,6 @@ final class GateTest {
 
     @Test
     void shouldEndTheRunningStageWhenALinterFails() throws Exception {
-        assumeTrue(Installed.has("pgrep"), "needs pgrep");
         Files.writeString(Files.createDirectories(root.resolve("config")).resolve("releases"), "0.8.0 0a5f0017\n");
         for (final String program :
                 List.of("bin/git", "bin/shellcheck", "bin/redis-server", "packaging/dist/build-releases")) {
@@ -66,9 +63,10 @@ final class GateTest {
         assertEquals(1, result.exitCode(), result.output());
         assertTrue(result.output().contains("a local is not final"), result.output());
         assertTrue(result.output().contains("FAILED (exit code 1) in: the linters"), result.output());
-        final String pid = Files.readString(root.resolve("test.pid")).strip();
+        final Path stat =
+                Path.of("/proc", Files.readString(root.resolve("test.pid")).strip(), "stat");
         // An orphan stays a zombie where nothing reaps it.
-        assertEquals("", bash("ps -o stat= -p " + pid + " | grep -v Z").output());
+        assertEquals("", bash("grep -sv ') Z ' " + stat).output());
     }
 
     @Test
