@@ -14,7 +14,7 @@ final class ReadmeAllocationTest {
     @Test
     void shouldGiveTheEnforcedLimitsWhenTheReadmeNamesBytesPerCall() throws IOException {
         final String readme = Files.readString(Path.of("..", "README.md"));
-        final String ofCallbacks = "a callback allocates **" + Math.max(limitOf("get"), limitOf("put")) + " bytes.**";
+        final String ofCallbacks = "a callback allocates **" + Math.max(limitOf("get"), limitOf("put")) + " bytes**";
         final String ofBlockingCalls =
                 "get allocates " + limitOf("getBlocking") + " bytes and a blocking put " + limitOf("putBlocking") + ",";
 
