@@ -40,20 +40,29 @@ final class GateTest {
                 Files.copy(file, copy.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
-    }
-
-    @Test
-    void shouldEndTheRunningStageWhenALinterFails() throws Exception {
         Files.writeString(Files.createDirectories(root.resolve("config")).resolve("releases"), "0.8.0 0a5f0017\n");
         for (final String program :
                 List.of("bin/git", "bin/shellcheck", "bin/redis-server", "packaging/dist/build-releases")) {
             script(program, "");
         }
+    }
+
+    @Test
+    void shouldRunNoTestWhenCheckstyleFails() throws Exception {
+        script("bin/mvn", "[[ $* != *validate ]]");
+
+        final Result result = bash("SEED=1 .ci/run");
+
+        assertTrue(result.output().contains("FAILED (exit code 1) in: format, Checkstyle"), result.output());
+    }
+
+    @Test
+    void shouldEndTheRunningStageWhenALinterFails() throws Exception {
         // The linters fail once the stage after "quick" hangs.
         script("bin/mvn", """
                 case "$*" in
-                    *"-Dquick verify") ;;
-                    *-Pconcurrency*) read -r _ <began; echo "a local is not final"; exit 1 ;;
+                    *validate | *"-Dquick verify") ;;
+                    *-Pconcurrency*) read -r _ <began; echo "a result is ignored"; exit 1 ;;
                     *) sleep 600 & echo $! >test.pid; echo >began; wait ;;
                 esac
                 """);
@@ -61,7 +70,7 @@ final class GateTest {
         final Result result = bash("mkfifo began; SEED=1 .ci/run");
 
         assertEquals(1, result.exitCode(), result.output());
-        assertTrue(result.output().contains("a local is not final"), result.output());
+        assertTrue(result.output().contains("a result is ignored"), result.output());
         assertTrue(result.output().contains("FAILED (exit code 1) in: the linters"), result.output());
         final Path stat =
                 Path.of("/proc", Files.readString(root.resolve("test.pid")).strip(), "stat");
