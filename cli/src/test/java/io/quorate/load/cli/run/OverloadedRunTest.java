@@ -17,9 +17,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run that offers a cluster more than it can serve. */
 @Tag("slow")
@@ -42,17 +43,19 @@ class OverloadedRunTest {
         }
     }
 
-    @Test
-    void shouldCountCallsAsNotSentWhenTheWindowShedsThem() throws IOException {
+    // The generator recognizes a shed call on an atomic key by another rule than a shed put.
+    @ParameterizedTest
+    @ValueSource(strings = {"put", "increment"})
+    void shouldCountCallsAsNotSentWhenTheWindowShedsThem(final String operation) throws IOException {
         try (TestNodes nodes = TestNodes.faulty(3, SlowEngine::new)) {
-            final Cli.Result result =
-                    Cli.run(("run --mix=put=1 --keys=100 --no-preload --rate=400 --max-in-flight=5000 --warmup=0s"
-                                    + " --duration=10s --progress=off --dial-timeout=60s --target=" + nodes.target()
-                                    + " --out=" + temp.resolve("run"))
-                            .split(" ", -1));
+            final Cli.Result result = Cli.run(("run --mix=" + operation
+                            + "=1 --keys=10000 --no-preload --rate=400 --max-in-flight=5000 --warmup=0s"
+                            + " --duration=10s --progress=off --dial-timeout=60s --target=" + nodes.target()
+                            + " --out=" + temp.resolve("run"))
+                    .split(" ", -1));
 
             final Map<String, Object> json = Json.object(Files.readString(temp.resolve("run/run.json")));
-            final long notSent = Json.number(json, "tags/rt.put.not-sent/count");
+            final long notSent = Json.number(json, "tags/rt." + operation + ".not-sent/count");
             assertTrue(notSent > 500, result::toString);
             assertEquals(Json.number(json, "load/offered") - notSent, Json.number(json, "load/sent"));
             assertTrue(Json.number(json, "client/not_sent") <= notSent, result::toString);
