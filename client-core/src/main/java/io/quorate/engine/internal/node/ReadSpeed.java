@@ -22,6 +22,8 @@ public final class ReadSpeed {
 
     private volatile long averageNs;
     private long latestNs;
+    private long askedNs;
+    private boolean owesReply;
     private long turnNs;
     private boolean hasHadTurn;
     private volatile boolean missing;
@@ -49,6 +51,24 @@ public final class ReadSpeed {
         if (missing) {
             missing = false;
         }
+    }
+
+    /** Notes a read that the node is asked first, and not as a hedge. */
+    public void asked(final long sentNs) {
+        askedNs = sentNs;
+        owesReply = true;
+    }
+
+    /** Notes the reply to a read that was sent at this time. */
+    public void answered(final long sentNs) {
+        if (sentNs - askedNs >= 0) {
+            owesReply = false;
+        }
+    }
+
+    /** Whether the latest read that it was {@link #asked} is unanswered, as are all reads since. */
+    public boolean owesReply() {
+        return owesReply;
     }
 
     /**

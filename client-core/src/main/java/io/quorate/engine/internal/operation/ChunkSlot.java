@@ -228,6 +228,9 @@ public final class ChunkSlot extends SendingSlot {
         for (int key = 0; key < weight; key++) {
             if (keys.ring().formerReplicas(keys.ringSlot(key)) == 0 && (areAllHealthy || hasHealthyQuorum(key))) {
                 send(key, nowNs);
+                if (keys.isPlanned(key)) {
+                    keys.node(key, keys.valueReplica(key)).largeValueSpeed().asked(nowNs);
+                }
             } else {
                 permit.releaseOne(nowNs);
                 handOver(key, Decision.NONE);
@@ -389,7 +392,7 @@ public final class ChunkSlot extends SendingSlot {
             shard.traffic().replied(node, replyNs);
             accounting.heard(node, shard.nowNs(), replyNs, reply);
             if (keys.isPlanned(key)) {
-                reads.replied(node, !keys.asksVersion(key, replica), replyNs);
+                reads.replied(node, !keys.asksVersion(key, replica), sends.sentNs(), replyNs);
             }
         }
         if (!observers.isEmpty()) {

@@ -6,13 +6,16 @@ import io.quorate.quorum.internal.OperationState;
 
 /**
  * Decides whether a late get may ask further replicas. A hedge for a large value triples the bytes of its get. So while all links are
- * slow, it needs a budget, or a replica that is clearly better than the late one.
+ * slow, it needs a budget, or a replica that is idle or clearly better than the late one.
  *
  * <p><b>Threads.</b> The owner of the slot's shard. <b>Allocation.</b> None.
  */
 final class HedgeRule {
     /** A link that is only somewhat faster would soon be full too, if all late gets turned to it. */
     private static final int FAR_FASTER = 16;
+
+    /** A replica that took more than a quarter of the get's wait for a mere version has a queue of other clients. */
+    private static final int IDLE_FASTER = 4;
 
     private final OperationState state;
     private final Replicas replicas;
@@ -24,6 +27,15 @@ final class HedgeRule {
         this.replicas = replicas;
         this.permit = permit;
         this.reads = reads;
+    }
+
+    /** Notes which replica the get has asked for a large value, so that other gets do not take it for idle. */
+    void onBegun() {
+        for (int i = 0; i < replicas.count(); i++) {
+            if (state.isOutstanding(i) && state.asksLargeValue(i)) {
+                replicas.node(i).largeValueSpeed().asked(state.nowNs());
+            }
+        }
     }
 
     /**
@@ -46,7 +58,7 @@ final class HedgeRule {
                 awaitsSilentReplica |= node.isSilent(state.nowNs());
             } else if (!node.isSilent(state.nowNs())) {
                 hasOtherReplica = true;
-                hasFasterReplica |= isFarFaster(node, waitedNs);
+                hasFasterReplica |= isIdle(node, waitedNs) || isFarFaster(node, waitedNs);
                 hasQuickReplica |= FAR_FASTER * node.readSpeed().latestNs() <= leftNs;
             }
         }
@@ -65,6 +77,17 @@ final class HedgeRule {
         }
         final boolean mustHedge = cannotWait && !permit.meetsFullLinks();
         return permit.isSmall() ? reads.mayHedge(mustHedge) : reads.mayHedgeLarge(mustHedge, permit.largeCount());
+    }
+
+    /**
+     * Whether a replica has sent all large values that this client has asked of it. Its average may then show a queue that has drained.
+     * Hedges do not count, so that all gets of a burst can leave a slow link together.
+     */
+    private boolean isIdle(final Node node, final long waitedNs) {
+        final long distanceNs = permit.baselineRttNs();
+        return !node.largeValueSpeed().owesReply()
+                && !permit.meetsFullLinks()
+                && IDLE_FASTER * Math.max(0, node.readSpeed().latestNs() - distanceNs) < waitedNs - distanceNs;
     }
 
     /** Whether a replica would probably send a large value in a small part of the time that the get has waited, both beyond the distance. */

@@ -341,6 +341,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             }
         }
         machine.begin(state, this);
+        if (state.isPlanned()) {
+            hedgeRule.onBegun();
+        }
     }
 
     private void tickInQueue() {

@@ -265,12 +265,13 @@ public final class ReadPlanner {
 
     /** Learns how long a replica took for a read of a planned get. */
     public void replied(final OperationState state, final int replica, final Node node, final long replyNs) {
-        replied(node, state.asksLargeValue(replica), replyNs);
+        replied(node, state.asksLargeValue(replica), state.nowNs() - replyNs, replyNs);
     }
 
-    public void replied(final Node node, final boolean hasAskedLargeValue, final long replyNs) {
+    public void replied(final Node node, final boolean hasAskedLargeValue, final long sentNs, final long replyNs) {
         if (hasAskedLargeValue) {
             node.largeValueSpeed().replied(replyNs);
+            node.largeValueSpeed().answered(sentNs);
         } else {
             node.readSpeed().replied(replyNs);
             node.largeValueSpeed().fadeTo(replyNs);

@@ -157,6 +157,34 @@ final class NarrowLinksTest {
         }
     }
 
+    /** Each burst leaves long reply times behind, which must not hold the next one back. */
+    @ParameterizedTest
+    @CsvSource({"1000000, 20, 100e6, 1e6", "200000, 20, 12e6, 200e3", "500000, 8, 12e6, 20e3"})
+    void shouldTurnToIdleReplicasWhenABurstOfLargeGetsMeetsASlowLink(
+            final int bytes, final int count, final double rate, final double slowRate) {
+        final CallStream gets = new CallStream(0, Job.GET, bytes, 1);
+        final LoadedCluster load = NEAR.start(SEED, true, List.of(gets));
+        final List<Bandwidth> links = load.limitBandwidth(rate);
+        for (int burst = 0; burst < 6; burst++) {
+            gets.rehearse(load);
+            load.ended.clear();
+            final Bandwidth download = links.get(2 * (burst % 3) + 1);
+            download.setRate(slowRate);
+            IntStream.range(0, count).forEach(call -> load.call(0, Job.GET, call % 8, new byte[0]));
+            load.awaitCalls();
+            download.setRate(rate);
+            load.run(5 * SECOND);
+
+            // The gets first wait for the hedge delay, which long replies have raised, and then for one link.
+            final double overOneLinkNs = SECOND * (double) count * bytes / rate;
+            assertEquals(
+                    count,
+                    load.count(call ->
+                            call.result() == Result.SUCCEEDED && call.endedNs() - call.beganNs() < 2 * overOneLinkNs),
+                    "burst " + burst + ", seed " + SEED);
+        }
+    }
+
     @Test
     void shouldKeepTheOrderOfAKeyWhenItsLargeWriteWaitsAndASmallOneFollows() {
         final LoadedCluster load = new LoadedCluster(3, 1, client -> true);
