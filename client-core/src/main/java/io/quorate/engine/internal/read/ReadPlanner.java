@@ -43,7 +43,7 @@ public final class ReadPlanner {
     /** More than any reply time. */
     private static final long MISSING_COST = 1L << 60;
 
-    /** Up to this reply time, a node has no queue that is worth spreading the gets for. Spread gets share fewer frames. */
+    /** Up to this reply time beyond the distance, a node has no queue that is worth spreading the gets for. Spread gets share fewer frames. */
     private static final long UNQUEUED_NS = 10_000_000;
 
     /** A replica waits for this share of its reply time before its next turn. */
@@ -257,10 +257,11 @@ public final class ReadPlanner {
 
     /**
      * Makes a reply time up to twice as long, by chance. The average lags by that time, so otherwise all gets would go to one replica
-     * until it is overloaded, and then all to the next.
+     * until it is overloaded, and then all to the next. Distance alone is no reason, or some gets would wait for a far replica for no gain.
      */
     private long spreadOf(final long averageNs) {
-        return averageNs <= UNQUEUED_NS ? 0 : Math.floorMod(env.random(), averageNs - UNQUEUED_NS);
+        final long excessNs = averageNs - UNQUEUED_NS;
+        return excessNs <= 0 || excessNs <= overload.distanceNs() ? 0 : Math.floorMod(env.random(), excessNs);
     }
 
     /** Learns how long a replica took for a read of a planned get. */

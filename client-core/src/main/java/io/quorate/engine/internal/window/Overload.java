@@ -48,6 +48,15 @@ public final class Overload {
         limits.forEach(limit -> limit.onRingAnswer(rttNs, mayHaveQueued));
     }
 
+    /** The shortest baseline RTT of all windows. The others may contain the time of large values or of slow writes. */
+    public long distanceNs() {
+        long shortestNs = Long.MAX_VALUE;
+        for (int i = 0; i < limits.size(); i++) {
+            shortestNs = Math.min(shortestNs, limits.get(i).baselineRttNs());
+        }
+        return shortestNs;
+    }
+
     /** Takes a call that a full client refuses. Returns whether the cluster is the cause, and counts it if so. */
     public boolean explainsRefusal() {
         for (int i = 0; i < limits.size(); i++) {

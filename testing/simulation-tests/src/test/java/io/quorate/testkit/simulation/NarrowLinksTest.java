@@ -157,6 +157,23 @@ final class NarrowLinksTest {
         }
     }
 
+    @Test
+    void shouldNotWaitForAFarReplicaWhenTheNearOnesHaveNoQueue() {
+        final CallStream gets = new CallStream(0, Job.GET, 2_000, 100);
+        final LoadedCluster load =
+                new Deployment(3, 1, Crowd.TIMEOUT_NS, 100 * MS, MS).start(SEED, true, List.of(gets));
+        load.cluster.network().routes().stream()
+                .filter(route -> route.node() == 0)
+                .forEach(route -> route.setDistance(125 * MS));
+        gets.offer(load, load.world.random("calls"), load.world.nowNs(), load.world.nowNs() + 10 * SECOND);
+        load.run(5 * SECOND);
+        load.ended.clear();
+        load.run(5 * SECOND);
+
+        final long farCount = load.count(call -> call.endedNs() - call.beganNs() > 120 * MS);
+        assertTrue(farCount < load.ended.size() / 100, farCount + " of " + load.ended.size() + ", with seed " + SEED);
+    }
+
     /** Each burst leaves long reply times behind, which must not hold the next one back. */
     @ParameterizedTest
     @CsvSource({"1000000, 20, 100e6, 1e6", "200000, 20, 12e6, 200e3", "500000, 8, 12e6, 20e3"})
