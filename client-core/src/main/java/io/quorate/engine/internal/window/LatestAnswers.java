@@ -24,10 +24,11 @@ final class LatestAnswers {
     private long answeredNs;
     private long timelyNs;
     private long promptSentNs;
-    /** The first of the slow answers since the last timely one; 0 if there is none. */
+    /** The first of the slow answers since the last timely one, or the slowest of its burst; 0 if there is none. */
     private long firstSlowRttNs;
 
     private long firstSlowNs;
+    private long firstSlowSentNs;
 
     LatestAnswers(final Scale scale, final long nowNs) {
         this.scale = scale;
@@ -57,6 +58,10 @@ final class LatestAnswers {
         } else if (firstSlowRttNs == 0) {
             firstSlowRttNs = rttNs;
             firstSlowNs = nowNs;
+            firstSlowSentNs = flight.sentNs();
+        } else if (flight.sentNs() - firstSlowSentNs < scale.atOnceNs()) {
+            // The answers of one burst come ever later too. Only what was sent after it can show a growing queue.
+            firstSlowRttNs = Math.max(firstSlowRttNs, rttNs);
         }
     }
 

@@ -7,6 +7,11 @@ record Scale(long timeoutNs) {
         return timeoutNs / 16;
     }
 
+    /** Operations that are sent within this time count as one burst. */
+    long atOnceNs() {
+        return promptNs() / 8;
+    }
+
     /** Under overload, the nodes' queues may add this much to the baseline RTT. */
     long queueNs() {
         return Math.max(1, timeoutNs / 8);

@@ -161,11 +161,22 @@ final class AdaptiveLimitTest {
         rig.startAfter(200, 100);
         for (final long rttMs : new long[] {600, 900, 1_200}) {
             assertFalse(limit.isControlled());
-            rig.pass(300);
+            rig.pass(400);
             rig.end(End.ANSWERED, rttMs);
         }
 
         assertTrue(limit.isControlled());
+    }
+
+    @Test
+    void shouldNotShrinkWhenTheSlowAnswersAllBelongToOneBurst() {
+        rig.startAfter(200, 100);
+        rig.pass(300);
+        for (final long rttMs : new long[] {600, 900, 1_200, 1_500}) {
+            rig.pass(300);
+            rig.end(End.ANSWERED, rttMs);
+            assertFalse(limit.isControlled());
+        }
     }
 
     @Test
