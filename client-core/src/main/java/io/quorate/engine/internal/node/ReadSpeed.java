@@ -23,6 +23,7 @@ public final class ReadSpeed {
     private volatile long averageNs;
     private long latestNs;
     private long askedNs;
+    private long progressNs;
     private boolean owesReply;
     private long turnNs;
     private boolean hasHadTurn;
@@ -56,11 +57,13 @@ public final class ReadSpeed {
     /** Notes a read that the node is asked first, and not as a hedge. */
     public void asked(final long sentNs) {
         askedNs = sentNs;
+        progressNs = owesReply ? progressNs : sentNs;
         owesReply = true;
     }
 
-    /** Notes the reply to a read that was sent at this time. */
-    public void answered(final long sentNs) {
+    /** Notes the reply to a read that was sent at {@code sentNs}. */
+    public void answered(final long sentNs, final long nowNs) {
+        progressNs = nowNs;
         if (sentNs - askedNs >= 0) {
             owesReply = false;
         }
@@ -69,6 +72,11 @@ public final class ReadSpeed {
     /** Whether the latest read that it was {@link #asked} is unanswered, as are all reads since. */
     public boolean owesReply() {
         return owesReply;
+    }
+
+    /** For how long it has {@linkplain #owesReply owed} a reply without sending any; 0 if it owes none. */
+    public long stuckNs(final long nowNs) {
+        return owesReply ? nowNs - progressNs : 0;
     }
 
     /**

@@ -80,13 +80,13 @@ final class HedgeRule {
     }
 
     /**
-     * Whether a replica has sent all large values that this client has asked of it. Its average may then show a queue that has drained.
+     * Whether a replica has answered this client's latest request for a large value. Its average may then show a queue that has drained.
      * Hedges do not count, so that all gets of a burst can leave a slow link together.
      */
     private boolean isIdle(final Node node, final long waitedNs) {
         final long distanceNs = permit.baselineRttNs();
         return !node.largeValueSpeed().owesReply()
-                && !permit.meetsFullLinks()
+                && !permit.limit().isControlled()
                 && IDLE_FASTER * Math.max(0, node.readSpeed().latestNs() - distanceNs) < waitedNs - distanceNs;
     }
 

@@ -54,6 +54,7 @@ public final class ReadPlanner {
 
     private final ReadFanOut fanOut;
     private final String zone;
+    private final long attemptTimeoutNs;
     private final Env env;
     private final ClientMetrics metrics;
     private final Overload overload;
@@ -72,12 +73,13 @@ public final class ReadPlanner {
     public ReadPlanner(final EngineConfig config, final Env env, final ClientMetrics metrics, final Overload overload) {
         this.fanOut = config.reads().fanOut();
         this.zone = config.reads().zone();
+        this.attemptTimeoutNs = config.timing().attemptTimeoutNs();
         this.env = env;
         this.metrics = metrics;
         this.overload = overload;
         this.sizes = new ValueSizes(config.reads().largeValueBytes());
-        this.smallDelay = new HedgeDelay(config.timing().attemptTimeoutNs());
-        this.largeDelay = new HedgeDelay(config.timing().attemptTimeoutNs());
+        this.smallDelay = new HedgeDelay(attemptTimeoutNs);
+        this.largeDelay = new HedgeDelay(attemptTimeoutNs);
         this.lastSurveyNs = env.nowNs() - SURVEY_GAP_NS;
     }
 
@@ -143,6 +145,7 @@ public final class ReadPlanner {
             // On full links every reply is late, so a late one alone does not count against a node.
             final boolean isOut = !node.isConnected()
                     || node.isUnhealthy()
+                    || hasSlowLink(node, state.nowNs())
                     || (node.readSpeed().isMissing() && node.isSilent(state.nowNs()));
             final long turnNs = costOf(node, true) % MISSING_COST / TURN_SHARE
                     - node.largeValueSpeed().sinceTurnNs(state.nowNs());
@@ -154,6 +157,11 @@ public final class ReadPlanner {
             }
         }
         Objects.requireNonNull(next).largeValueSpeed().takeTurn(state.nowNs());
+    }
+
+    /** A node whose link only trickles is not silent. Under overload, other clients' values may keep every link as slow. */
+    private boolean hasSlowLink(final Node node, final long nowNs) {
+        return node.largeValueSpeed().stuckNs(nowNs) > attemptTimeoutNs && !overload.isControlled();
     }
 
     /** Whether every get asks every replica, be it only for the version. */
@@ -272,7 +280,7 @@ public final class ReadPlanner {
     public void replied(final Node node, final boolean hasAskedLargeValue, final long sentNs, final long replyNs) {
         if (hasAskedLargeValue) {
             node.largeValueSpeed().replied(replyNs);
-            node.largeValueSpeed().answered(sentNs);
+            node.largeValueSpeed().answered(sentNs, sentNs + replyNs);
         } else {
             node.readSpeed().replied(replyNs);
             node.largeValueSpeed().fadeTo(replyNs);

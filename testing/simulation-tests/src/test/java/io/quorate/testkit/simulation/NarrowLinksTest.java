@@ -202,6 +202,32 @@ final class NarrowLinksTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void shouldServeSteadyLargeGetsWhenABurstBesideThemMeetsASlowLink(final long seed) {
+        final CallStream gets = new CallStream(0, Job.GET, 1_000_000, 8);
+        final LoadedCluster load = NEAR.start(seed, true, List.of(gets));
+        final List<Bandwidth> links = load.limitBandwidth(12e6);
+        gets.rehearse(load);
+        for (int burst = 0; burst < 6; burst++) {
+            final long beginNs = load.world.nowNs();
+            IntStream.range(0, 24).forEach(call -> load.clients
+                    .get(0)
+                    .process()
+                    .at(beginNs + call * SECOND / 8, () -> load.call(0, Job.GET, call % 8, new byte[0])));
+            load.run(800 * MS);
+            final Bandwidth download = links.get(2 * (burst % 3) + 1);
+            download.setRate(500e3);
+            IntStream.range(0, 14).forEach(call -> load.call(0, Job.GET, call % 8, new byte[0]));
+            load.run(2_200 * MS);
+            load.awaitCalls();
+            download.setRate(12e6);
+            load.run(900 * MS);
+        }
+
+        assertEquals(0, load.count(call -> call.result() != Result.SUCCEEDED), "seed " + seed);
+    }
+
     @Test
     void shouldKeepTheOrderOfAKeyWhenItsLargeWriteWaitsAndASmallOneFollows() {
         final LoadedCluster load = new LoadedCluster(3, 1, client -> true);
