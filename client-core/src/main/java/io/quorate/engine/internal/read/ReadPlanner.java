@@ -145,11 +145,12 @@ public final class ReadPlanner {
             // On full links every reply is late, so a late one alone does not count against a node.
             final boolean isOut = !node.isConnected()
                     || node.isUnhealthy()
-                    || hasSlowLink(node, state.nowNs())
                     || (node.readSpeed().isMissing() && node.isSilent(state.nowNs()));
             final long turnNs = costOf(node, true) % MISSING_COST / TURN_SHARE
                     - node.largeValueSpeed().sinceTurnNs(state.nowNs());
-            final long cost = isOut ? MISSING_COST + turnNs : turnNs;
+            // A slow link is still better than a node that is out.
+            final long slowCost = hasSlowLink(node, state.nowNs()) ? MISSING_COST / 2 : 0;
+            final long cost = turnNs + (isOut ? MISSING_COST : slowCost);
             state.planRead().cost(i, cost);
             if (cost < lowest) {
                 lowest = cost;
