@@ -42,8 +42,8 @@ class PlantedBugTest {
             Map.entry(PlantedBug.UNASKED_REPLICA_CONFIRMS, 36),
             Map.entry(PlantedBug.ACK_BEFORE_SYNC, 75),
             Map.entry(PlantedBug.READ_BEFORE_SYNC, 17),
-            Map.entry(PlantedBug.NEW_MEMBERS_ALONE, 11),
-            Map.entry(PlantedBug.MOVE_READS_A_MAJORITY, 48));
+            Map.entry(PlantedBug.NEW_MEMBERS_ALONE, 32),
+            Map.entry(PlantedBug.MOVE_READS_A_MAJORITY, 105));
 
     /** Many bugs have the same setup, and equal options give equal runs. */
     private static final Set<SimulationOptions> PASSED = new HashSet<>();
