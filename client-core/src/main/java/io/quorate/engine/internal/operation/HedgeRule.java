@@ -47,6 +47,7 @@ final class HedgeRule {
     boolean allows(final long waitedNs, final long leftNs, final boolean isLastChance, final boolean hasTimeToWait) {
         boolean awaitsLargeValue = false;
         boolean awaitsSilentReplica = false;
+        boolean awaitsSlowLink = false;
         boolean hasOtherReplica = false;
         boolean hasFasterReplica = false;
         boolean hasQuickReplica = false;
@@ -56,6 +57,7 @@ final class HedgeRule {
                 reads.missed(state, i, node);
                 awaitsLargeValue |= state.asksLargeValue(i);
                 awaitsSilentReplica |= node.isSilent(state.nowNs());
+                awaitsSlowLink |= state.asksLargeValue(i) && reads.hasSlowLink(node, state.nowNs());
             } else if (!node.isSilent(state.nowNs())) {
                 hasOtherReplica = true;
                 hasFasterReplica |= isIdle(node, waitedNs) || isFarFaster(node, waitedNs);
@@ -69,7 +71,7 @@ final class HedgeRule {
         }
         final boolean cannotWait = isLastChance && !hasTimeToWait;
         // Under overload, a busy replica seems silent too.
-        final boolean awaitsLostReplica = awaitsSilentReplica
+        final boolean awaitsLostReplica = (awaitsSilentReplica || awaitsSlowLink)
                 && hasOtherReplica
                 && (cannotWait || !permit.limit().isControlled());
         if (!awaitsLargeValue || hasFasterReplica || awaitsLostReplica) {

@@ -161,7 +161,7 @@ public final class ReadPlanner {
     }
 
     /** A node whose link only trickles is not silent. Under overload, other clients' values may keep every link as slow. */
-    private boolean hasSlowLink(final Node node, final long nowNs) {
+    public boolean hasSlowLink(final Node node, final long nowNs) {
         return node.largeValueSpeed().stuckNs(nowNs) > attemptTimeoutNs && !overload.isControlled();
     }
 

@@ -228,6 +228,29 @@ final class NarrowLinksTest {
         assertEquals(0, load.count(call -> call.result() != Result.SUCCEEDED), "seed " + seed);
     }
 
+    /** The slow link still carries versions, so its replica is not silent, and the steady gets keep the other replicas busy. */
+    @ParameterizedTest
+    @ValueSource(longs = {24, 35, 39})
+    void shouldLeaveASlowLinkWhenNoOtherReplicaIsIdle(final long seed) {
+        final CallStream gets = new CallStream(0, Job.GET, LARGE_BYTES, 10);
+        final LoadedCluster load = new Deployment(3, 1, SECOND, 0, MS).start(seed, true, List.of(gets));
+        final List<Bandwidth> links = load.limitBandwidth(1.5e6);
+        gets.rehearse(load);
+        for (int burst = 0; burst < 6; burst++) {
+            gets.offer(load, load.world.random("calls" + burst), load.world.nowNs(), load.world.nowNs() + 4 * SECOND);
+            load.run(2 * SECOND);
+            final Bandwidth download = links.get(2 * (burst % 3) + 1);
+            download.setRate(25e3);
+            IntStream.range(0, 11).forEach(call -> load.call(0, Job.GET, call % 8, new byte[0]));
+            load.run(2 * SECOND);
+            load.awaitCalls();
+            download.setRate(1.5e6);
+            load.run(2 * SECOND);
+        }
+
+        assertEquals(0, load.count(call -> call.result() != Result.SUCCEEDED), "seed " + seed);
+    }
+
     @Test
     void shouldKeepTheOrderOfAKeyWhenItsLargeWriteWaitsAndASmallOneFollows() {
         final LoadedCluster load = new LoadedCluster(3, 1, client -> true);
