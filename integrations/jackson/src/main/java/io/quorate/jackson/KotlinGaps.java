@@ -173,10 +173,7 @@ final class KotlinGaps {
                 .filter(property -> stored.contains(property.getInternalName().replaceFirst("-.*", "")))
                 .forEach(property ->
                         unreadable.add(type.getName() + " would lose its property \"" + property.getName() + '"'));
-        needsModule |= state.stream()
-                .anyMatch(field -> KotlinNames.hasIsPrefix(field.getName())
-                        && field.getType() != boolean.class
-                        && field.getType() != Boolean.class);
+        needsModule |= state.stream().anyMatch(field -> KotlinNames.isFalseIsGetter(field.getName(), field.getType()));
     }
 
     /** The fields that can change, and those of the constructor. Any other is a constant, or is computed from those. */

@@ -84,13 +84,18 @@ final class KotlinNames extends AnnotationIntrospectorPair {
                 .orElse(property);
     }
 
-    static boolean hasIsPrefix(final String property) {
+    /** Whether a property is named like {@code isPartOf} but is no Boolean, so that Jackson alone does not see its getter. */
+    static boolean isFalseIsGetter(final String property, final Class<?> type) {
+        return hasIsPrefix(property) && type != boolean.class && type != Boolean.class;
+    }
+
+    private static boolean hasIsPrefix(final String property) {
         return property.length() > IS.length()
                 && property.startsWith(IS)
                 && !Character.isLowerCase(property.charAt(IS.length()));
     }
 
-    private static Stream<Method> gettersOf(final Class<?> type, final String property) {
+    static Stream<Method> gettersOf(final Class<?> type, final String property) {
         final String name = hasIsPrefix(property) || property.isEmpty()
                 ? property
                 : GET + Character.toUpperCase(property.charAt(0)) + property.substring(1);
@@ -101,7 +106,7 @@ final class KotlinNames extends AnnotationIntrospectorPair {
     }
 
     /** Jackson drops the prefix, and makes all leading capitals small. */
-    private static String beanNameOf(final Method getter, final String property) {
+    static String beanNameOf(final Method getter, final String property) {
         final char[] name = getter.getName()
                 .substring((hasIsPrefix(property) ? IS : GET).length())
                 .toCharArray();

@@ -1,5 +1,6 @@
 package io.quorate.jackson;
 
+import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the mapper for a class. Jackson's Kotlin module is stricter about nulls, and runs the checks of constructors. So a class gets it only if it would
- * lose something without, and all others read their stored values as they always have.
+ * lose something without, and a stored value that the module refuses is read without it.
  */
 final class KotlinSupport {
 
@@ -19,10 +20,14 @@ final class KotlinSupport {
     /**
      * The choice for one class.
      *
-     * @param mapper null if the plain mapper is used
+     * @param mapper writes the values, and reads them first
+     * @param lenient reads a value that {@code mapper} refuses; null if {@code mapper} is the plain one
      * @param loss what values would lose for want of the module, with the fix; null if nothing
      */
-    record Choice(@Nullable ObjectMapper mapper, @Nullable String loss) {}
+    record Choice(
+            ObjectMapper mapper,
+            @Nullable ObjectMapper lenient,
+            @Nullable String loss) {}
 
     /** Empty if the plain mapper will do. It logs a warning if values would lose something. */
     static Optional<Choice> chooseFor(final Class<?> type, final ObjectMapper plain) {
@@ -34,7 +39,7 @@ final class KotlinSupport {
             return Optional.empty();
         }
         try {
-            return Optional.of(new Choice(withModule(plain, type.getClassLoader()), null));
+            return Optional.of(new Choice(withModule(plain, type.getClassLoader()), withFields(plain), null));
         } catch (final ReflectiveOperationException | LinkageError e) {
             if (gaps.unreadable().isEmpty()) {
                 return Optional.empty();
@@ -44,12 +49,19 @@ final class KotlinSupport {
                             + String.join("; ", gaps.unreadable())
                             + ". Add com.fasterxml.jackson.module:jackson-module-kotlin, in the version of your jackson-databind";
             LoggerFactory.getLogger(JacksonCodec.class).warn("{} ({})", loss, e.toString());
-            return Optional.of(new Choice(null, loss));
+            return Optional.of(new Choice(plain, null, loss));
         }
     }
 
     private static boolean hasKotlin(final @Nullable ClassLoader loader) {
         return loader != null && loader.getResource("kotlin/Metadata.class") != null;
+    }
+
+    /** Like the plain mapper, it fills the fields of a default instance. It also finds those that the plain mapper would lose. */
+    private static ObjectMapper withFields(final ObjectMapper plain) {
+        final AnnotationIntrospector usual = plain.getDeserializationConfig().getAnnotationIntrospector();
+        return plain.copy()
+                .setAnnotationIntrospector(new KotlinNames(AnnotationIntrospector.pair(usual, new KotlinFields())));
     }
 
     private static ObjectMapper withModule(final ObjectMapper plain, final ClassLoader loader)

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming
 import io.quorate.QuorateClient
 import io.quorate.jackson.JacksonCodec
 import java.io.File
+import java.io.UncheckedIOException
 import java.lang.reflect.InvocationTargetException
 import java.net.URLClassLoader
 import org.junit.jupiter.api.Assertions.assertEquals
@@ -90,6 +91,19 @@ class Derived(@JsonProperty("age") var age: Int, @JsonProperty("known") known: B
 
 class WithoutEquals(var name: String = "")
 
+data class Cart(
+    var items: Int = 1,
+    val isGift: Boolean = false,
+    val xCoord: Int = 0,
+    val isPartOf: String = "",
+) {
+    var id = Id(0)
+
+    init {
+        require(items > 0)
+    }
+}
+
 class JsonTest {
     private val flagged = Flagged("Zoë", true, true)
     private val needingModule = listOf(
@@ -124,6 +138,25 @@ class JsonTest {
     @Test
     fun shouldStillReadANullWhenAClassWorksWithoutTheModule() {
         assertTrue(JacksonCodec.of(Mutable::class.java).decode("""{"locked": true, "name": null}""".toByteArray()).isLocked)
+    }
+
+    @Test
+    fun shouldReadEveryPropertyWhenTheModuleRefusesAStoredValue() {
+        val cart = Cart(1, true, 2, "all").apply { items = 0; id = Id(7) }
+        val read = codecOf(cart).run { decode(encode(cart)) } as Cart
+        assertEquals(cart to cart.id, read to read.id)
+        // The codec of 0.8.0 left isPartOf out, and wrote id with a suffix.
+        val old = codecOf(cart).decode(plain.writeValueAsBytes(cart)) as Cart
+        assertEquals(listOf(0, true, 2, Id(7)), old.run { listOf(items, isGift, xCoord, id) })
+
+        val holder = JacksonCodec.of(Holder::class.java).decode("""{"byName": {"a": [{"name": null, "locked": true}]}}""".toByteArray())
+        assertTrue(holder.byName.getValue("a").single().isLocked)
+    }
+
+    @Test
+    fun shouldNameTheMissingPropertyWhenNeitherReaderCanReadAValue() {
+        val error = assertThrows<UncheckedIOException> { JacksonCodec.of(Required::class.java).decode("""{"age": 30}""".toByteArray()) }
+        assertTrue("parameter name" in error.message.orEmpty(), "$error")
     }
 
     @Test
