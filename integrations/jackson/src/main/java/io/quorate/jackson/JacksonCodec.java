@@ -68,8 +68,8 @@ public final class JacksonCodec {
      * it does not know, so an {@code update} with an older class drops the fields of a newer one.
      *
      * <p>For Kotlin classes that need it, it uses Jackson's Kotlin module, if that is on the class path. Properties keep the names that their getters give
-     * them, so {@code isLocked} is stored as {@code locked}. If such a class lacks the module, it logs a warning. A stored value that the
-     * module refuses, such as for a null, is read without the module if Jackson alone can construct the class.
+     * them, so {@code isLocked} is stored as {@code locked}. If such a class lacks the module, it logs a warning. If the module refuses a
+     * stored value, for example because a non-null property is null, the codec tries to read it without the module, and logs one warning for the class.
      *
      * @param <V> the values
      * @param type their class
@@ -78,8 +78,8 @@ public final class JacksonCodec {
     public static <V> Codec<V> of(final Class<V> type) {
         final Optional<KotlinSupport.Choice> choice = KOTLIN_CHOICES.get(type);
         final Codec<V> first = of(choice.map(KotlinSupport.Choice::mapper).orElse(DEFAULT), type);
-        return choice.map(KotlinSupport.Choice::lenient)
-                .map(lenient -> withSecondReader(first, lenient, type))
+        return choice.map(KotlinSupport.Choice::secondReader)
+                .map(second -> second.behind(first, type))
                 .orElse(first);
     }
 
@@ -120,30 +120,6 @@ public final class JacksonCodec {
      */
     public static <V> Codec<V> of(final ObjectMapper mapper, final TypeReference<V> type) {
         return codec(mapper.readerFor(type), mapper.writerFor(type));
-    }
-
-    /** If the second reader fails too, the error is that of the first. */
-    private static <V> Codec<V> withSecondReader(final Codec<V> first, final ObjectMapper second, final Class<V> type) {
-        return new Codec<>() {
-            @Override
-            public byte[] encode(final V value) {
-                return first.encode(value);
-            }
-
-            @Override
-            public V decode(final byte[] bytes) {
-                try {
-                    return first.decode(bytes);
-                } catch (final UncheckedIOException refusal) {
-                    try {
-                        return of(second, type).decode(bytes);
-                    } catch (final UncheckedIOException e) {
-                        refusal.addSuppressed(e);
-                        throw refusal;
-                    }
-                }
-            }
-        };
     }
 
     private static <V> Codec<V> codec(final ObjectReader lenient, final ObjectWriter writer) {

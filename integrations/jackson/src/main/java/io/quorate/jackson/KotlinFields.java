@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a reader without Jackson's Kotlin module the fields whose getters it does not recognize: that of a value class, which has a suffix, and one that is
- * named like {@code isPartOf} but is no Boolean.
+ * Shows a reader without Jackson's Kotlin module the fields whose getters it does not recognize. Such a getter has a suffix because it returns a value
+ * class, or is named like {@code isPartOf} but returns no Boolean.
  */
 final class KotlinFields extends NopAnnotationIntrospector {
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.introspect.AnnotationIntrospectorPair;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
@@ -25,6 +26,7 @@ final class KotlinNames extends AnnotationIntrospectorPair {
     private static final long serialVersionUID = 1L;
     private static final String IS = "is";
     private static final String GET = "get";
+    private static final String SET = "set";
 
     /** {@code others} include those of the Kotlin module, which knows the names of constructor parameters. */
     KotlinNames(final AnnotationIntrospector others) {
@@ -62,6 +64,9 @@ final class KotlinNames extends AnnotationIntrospectorPair {
     @Override
     public @Nullable List<PropertyName> findPropertyAliases(final Annotated annotated) {
         final List<PropertyName> declared = super.findPropertyAliases(annotated);
+        if (declared == null && annotated instanceof AnnotatedMethod method && isKotlin(method.getDeclaringClass())) {
+            return aliasesOfSetter(method);
+        }
         if (!(annotated instanceof AnnotatedParameter parameter) || !isKotlin(parameter.getDeclaringClass())) {
             return declared;
         }
@@ -73,6 +78,17 @@ final class KotlinNames extends AnnotationIntrospectorPair {
                 .map(getter -> PropertyName.construct(beanNameOf(getter, name)));
         return Stream.concat(Objects.requireNonNullElse(declared, List.<PropertyName>of()).stream(), written)
                 .toList();
+    }
+
+    /** A delegated {@code isPartOf} has no field, so it is read only through {@code setPartOf}. */
+    private static @Nullable List<PropertyName> aliasesOfSetter(final AnnotatedMethod method) {
+        if (method.getParameterCount() != 1 || !method.getName().startsWith(SET)) {
+            return null;
+        }
+        final String property = IS + method.getName().substring(SET.length());
+        final boolean isHidden = gettersOf(method.getDeclaringClass(), property)
+                .anyMatch(getter -> isFalseIsGetter(property, getter.getReturnType()));
+        return isHidden ? List.of(PropertyName.construct(property)) : null;
     }
 
     /** The name in JSON of a property of a Kotlin class, unless an annotation changes it. */
@@ -105,8 +121,11 @@ final class KotlinNames extends AnnotationIntrospectorPair {
                         method.getName().equals(name) || method.getName().startsWith(name + "-"));
     }
 
-    /** Jackson drops the prefix, and makes all leading capitals small. */
+    /** Jackson drops the prefix, and makes all leading capitals small. A method that it does not take for a getter keeps its name. */
     static String beanNameOf(final Method getter, final String property) {
+        if (isFalseIsGetter(property, getter.getReturnType())) {
+            return getter.getName();
+        }
         final char[] name = getter.getName()
                 .substring((hasIsPrefix(property) ? IS : GET).length())
                 .toCharArray();

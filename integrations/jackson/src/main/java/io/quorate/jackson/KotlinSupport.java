@@ -1,6 +1,5 @@
 package io.quorate.jackson;
 
-import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Optional;
@@ -21,12 +20,12 @@ final class KotlinSupport {
      * The choice for one class.
      *
      * @param mapper writes the values, and reads them first
-     * @param lenient reads a value that {@code mapper} refuses; null if {@code mapper} is the plain one
+     * @param secondReader reads a value that {@code mapper} refuses; null if {@code mapper} is the plain one
      * @param loss what values would lose for want of the module, with the fix; null if nothing
      */
     record Choice(
             ObjectMapper mapper,
-            @Nullable ObjectMapper lenient,
+            @Nullable SecondReader secondReader,
             @Nullable String loss) {}
 
     /** Empty if the plain mapper will do. It logs a warning if values would lose something. */
@@ -39,7 +38,7 @@ final class KotlinSupport {
             return Optional.empty();
         }
         try {
-            return Optional.of(new Choice(withModule(plain, type.getClassLoader()), withFields(plain), null));
+            return Optional.of(new Choice(withModule(plain, type.getClassLoader()), new SecondReader(plain), null));
         } catch (final ReflectiveOperationException | LinkageError e) {
             if (gaps.unreadable().isEmpty()) {
                 return Optional.empty();
@@ -55,13 +54,6 @@ final class KotlinSupport {
 
     private static boolean hasKotlin(final @Nullable ClassLoader loader) {
         return loader != null && loader.getResource("kotlin/Metadata.class") != null;
-    }
-
-    /** Like the plain mapper, it fills the fields of a default instance. It also finds those that the plain mapper would lose. */
-    private static ObjectMapper withFields(final ObjectMapper plain) {
-        final AnnotationIntrospector usual = plain.getDeserializationConfig().getAnnotationIntrospector();
-        return plain.copy()
-                .setAnnotationIntrospector(new KotlinNames(AnnotationIntrospector.pair(usual, new KotlinFields())));
     }
 
     private static ObjectMapper withModule(final ObjectMapper plain, final ClassLoader loader)

@@ -14,6 +14,7 @@ import java.io.File
 import java.io.UncheckedIOException
 import java.lang.reflect.InvocationTargetException
 import java.net.URLClassLoader
+import kotlin.properties.Delegates
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
@@ -104,6 +105,12 @@ data class Cart(
     }
 }
 
+data class Numbered(val name: String = "", @get:JsonProperty("is_active") var isActive: Int = 0, @get:JsonProperty val isPaid: Int = 0)
+
+class Observed(val isLocked: Boolean = false) {
+    var isPartOf by Delegates.observable("") { _, _, _ -> }
+}
+
 class JsonTest {
     private val flagged = Flagged("Zoë", true, true)
     private val needingModule = listOf(
@@ -151,6 +158,23 @@ class JsonTest {
 
         val holder = JacksonCodec.of(Holder::class.java).decode("""{"byName": {"a": [{"name": null, "locked": true}]}}""".toByteArray())
         assertTrue(holder.byName.getValue("a").single().isLocked)
+    }
+
+    @Test
+    fun shouldKeepAnAnnotatedPropertyWhenItIsNamedLikeABooleanButIsNone() {
+        val value = Numbered("Zoë", 1, 2)
+        val codec = JacksonCodec.of(Numbered::class.java)
+        assertEquals(value, codec.decode(plain.writeValueAsBytes(value)))
+        assertEquals(plain.readTree(plain.writeValueAsBytes(value)), plain.readTree(codec.encode(value)))
+
+        val refused = codec.decode("""{"name": null, "is_active": 1, "isPaid": 2}""".toByteArray())
+        assertEquals(1 to 2, refused.isActive to refused.isPaid)
+    }
+
+    @Test
+    fun shouldKeepADelegatedPropertyWhenItIsNamedLikeABooleanButIsNone() {
+        val codec = JacksonCodec.of(Observed::class.java)
+        assertEquals("all", codec.decode(codec.encode(Observed().apply { isPartOf = "all" })).isPartOf)
     }
 
     @Test

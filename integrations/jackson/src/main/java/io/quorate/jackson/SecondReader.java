@@ -1,0 +1,64 @@
+package io.quorate.jackson;
+
+import com.fasterxml.jackson.databind.AnnotationIntrospector;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.Codec;
+import java.io.UncheckedIOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the stored values of one class that Jackson's Kotlin module refuses, since stored data must stay readable. Like a mapper without the module, it calls
+ * the constructor without arguments, and then sets the fields.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class SecondReader {
+
+    private final ObjectMapper mapper;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    SecondReader(final ObjectMapper plain) {
+        final AnnotationIntrospector usual = plain.getDeserializationConfig().getAnnotationIntrospector();
+        this.mapper = plain.copy()
+                .setAnnotationIntrospector(new KotlinNames(AnnotationIntrospector.pair(usual, new KotlinFields())));
+    }
+
+    /** A codec that writes as {@code first} does, and turns to this reader if {@code first} cannot read a value. */
+    <V> Codec<V> behind(final Codec<V> first, final Class<V> type) {
+        return new Codec<>() {
+            @Override
+            public byte[] encode(final V value) {
+                return first.encode(value);
+            }
+
+            @Override
+            public V decode(final byte[] bytes) {
+                try {
+                    return first.decode(bytes);
+                } catch (final UncheckedIOException refusal) {
+                    return read(bytes, type, refusal);
+                }
+            }
+        };
+    }
+
+    private <V> V read(final byte[] bytes, final Class<V> type, final UncheckedIOException refusal) {
+        final V value;
+        try {
+            value = JacksonCodec.of(mapper, type).decode(bytes);
+        } catch (final UncheckedIOException e) {
+            refusal.addSuppressed(e);
+            throw refusal;
+        }
+        if (!hasWarned.getAndSet(true)) {
+            LoggerFactory.getLogger(JacksonCodec.class)
+                    .warn(
+                            "Jackson's Kotlin module refused a stored value of {}, so it was read without calling its constructor with the stored"
+                                    + " properties. What only that call sets has its default. Make the class accept its stored values ({})",
+                            type.getName(),
+                            refusal.getMessage());
+        }
+        return value;
+    }
+}
