@@ -1,6 +1,5 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -45,7 +44,7 @@ final class Bottleneck {
 
     private void beginNext() {
         final Job job = queue.element();
-        process.after(costs.requestNs() + job.request().valueLength() * costs.byteNs(), () -> {
+        process.after(costs.requestNs() + ChargedBytes.of(job.request()) * costs.byteNs(), () -> {
             server.accept(job.request(), answer -> send(answer, job.sink()));
             if (repliesNs == 0) {
                 end();
@@ -57,8 +56,7 @@ final class Bottleneck {
     }
 
     private void send(final SimulatedNode.Answer answer, final SimulatedNode.AnswerSink sink) {
-        final TestReply reply = answer.reply();
-        final long takesNs = reply == null ? 0 : reply.valueLength() * costs.byteNs();
+        final long takesNs = ChargedBytes.of(answer.reply()) * costs.byteNs();
         repliesNs += takesNs;
         if (takesNs == 0) {
             sink.onAnswer(answer);

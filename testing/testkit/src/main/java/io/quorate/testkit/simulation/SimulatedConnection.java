@@ -180,7 +180,7 @@ final class SimulatedConnection implements ReplicaConnection {
                 requests,
                 ReplicaRequest.mayWrite(copy) && copy.kind() != ReplicaRequest.REPAIR,
                 new Bandwidth.Message(
-                        HEADER_BYTES + copy.valueLength(),
+                        HEADER_BYTES + ChargedBytes.of(copy),
                         expiresNs,
                         () -> wire.decodeRequest(message, (id, at) -> serve(id, at, overloaded, timeoutNs, loop))));
         hasDuplicated |= call.copies > 1 && copy.kind() == ReplicaRequest.ACCEPT;
@@ -204,8 +204,7 @@ final class SimulatedConnection implements ReplicaConnection {
         final TestRequest served = diverted ? request.withRoster(storeOf.rosterNumber()) : request;
         server.serve(served, overloaded, answer -> {
             final SimulatedWire.Message<SimulatedNode.Answer> message = wire.encode(answer.by(storeOf, node), callId);
-            final TestReply reply = answer.reply();
-            final long bytes = HEADER_BYTES + (reply == null ? 0 : reply.valueLength());
+            final long bytes = HEADER_BYTES + ChargedBytes.of(answer.reply());
             network.transmit(replies, false, new Bandwidth.Message(bytes, expiresNs, () -> arrive(message, loop)));
         });
     }
