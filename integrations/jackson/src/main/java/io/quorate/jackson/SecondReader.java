@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.Codec;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.LoggerFactory;
 
@@ -15,13 +16,17 @@ import org.slf4j.LoggerFactory;
  */
 final class SecondReader {
 
-    private final ObjectMapper mapper;
+    /** Each skips more properties than the one before it, which fails if one of those has a form that its field cannot take. */
+    private final List<ObjectMapper> mappers;
+
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     SecondReader(final ObjectMapper plain) {
         final AnnotationIntrospector usual = plain.getDeserializationConfig().getAnnotationIntrospector();
-        this.mapper = plain.copy()
+        final ObjectMapper withHiddenFields = plain.copy()
                 .setAnnotationIntrospector(new KotlinNames(AnnotationIntrospector.pair(usual, new KotlinFields())));
+        final ObjectMapper withKotlinNames = plain.copy().setAnnotationIntrospector(new KotlinNames(usual));
+        this.mappers = List.of(withHiddenFields, withKotlinNames, plain);
     }
 
     /** A codec that writes as {@code first} does, and turns to this reader if {@code first} cannot read a value. */
@@ -44,21 +49,26 @@ final class SecondReader {
     }
 
     private <V> V read(final byte[] bytes, final Class<V> type, final UncheckedIOException refusal) {
-        final V value;
-        try {
-            value = JacksonCodec.of(mapper, type).decode(bytes);
-        } catch (final UncheckedIOException e) {
-            refusal.addSuppressed(e);
-            throw refusal;
+        for (final ObjectMapper mapper : mappers) {
+            try {
+                final V value = JacksonCodec.of(mapper, type).decode(bytes);
+                warnOnce(type, refusal);
+                return value;
+            } catch (final UncheckedIOException e) {
+                refusal.addSuppressed(e);
+            }
         }
+        throw refusal;
+    }
+
+    private void warnOnce(final Class<?> type, final UncheckedIOException refusal) {
         if (!hasWarned.getAndSet(true)) {
             LoggerFactory.getLogger(JacksonCodec.class)
                     .warn(
                             "Jackson's Kotlin module refused a stored value of {}, so it was read without calling its constructor with the stored"
-                                    + " properties. What only that call sets has its default. Make the class accept its stored values ({})",
+                                    + " properties. A property that cannot be read that way has its default. Make the class accept its stored values ({})",
                             type.getName(),
                             refusal.getMessage());
         }
-        return value;
     }
 }

@@ -105,6 +105,21 @@ data class Cart(
     }
 }
 
+data class Basket(var items: Int = 1, val isGift: Boolean = false) {
+    var id: Id? = null
+    var views = 0u
+
+    init {
+        require(items > 0)
+    }
+}
+
+data class Offer(var items: Int = 1, val xSeller: Required? = null) {
+    init {
+        require(items > 0)
+    }
+}
+
 data class Numbered(val name: String = "", @get:JsonProperty("is_active") var isActive: Int = 0, @get:JsonProperty val isPaid: Int = 0)
 
 class Observed(val isLocked: Boolean = false) {
@@ -158,6 +173,18 @@ class JsonTest {
 
         val holder = JacksonCodec.of(Holder::class.java).decode("""{"byName": {"a": [{"name": null, "locked": true}]}}""".toByteArray())
         assertTrue(holder.byName.getValue("a").single().isLocked)
+    }
+
+    @Test
+    fun shouldReadTheOtherPropertiesWhenNoReaderCanSetOne() {
+        val codec = JacksonCodec.of(Basket::class.java)
+        val refused = Basket(1, true).apply { items = 0; id = Id(3) }
+        assertEquals(refused, codec.decode(plain.writeValueAsBytes(refused)))
+        val unsigned = Basket(2, true).apply { views = 4_000_000_000u }
+        assertEquals(unsigned, codec.decode(codec.encode(unsigned)))
+
+        val offer = plain.writeValueAsBytes(Offer(1, Required("Zoë", 30)).apply { items = 0 })
+        assertEquals(0, JacksonCodec.of(Offer::class.java).decode(offer).items)
     }
 
     @Test
