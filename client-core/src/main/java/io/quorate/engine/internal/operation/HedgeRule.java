@@ -5,8 +5,8 @@ import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.quorum.internal.OperationState;
 
 /**
- * Decides whether a late get may ask further replicas. A hedge for a large value triples the bytes of its get. So while all links are
- * slow, it needs a budget, or a replica that is idle or clearly better than the late one.
+ * Decides whether a late get may ask further replicas. A hedge for a large value triples the bytes of its get. So it needs a budget, unless
+ * another replica is idle or far faster than the late one, or the late one is silent or has a slow link.
  *
  * <p><b>Threads.</b> The owner of the slot's shard. <b>Allocation.</b> None.
  */
@@ -16,6 +16,9 @@ final class HedgeRule {
 
     /** A replica that took more than a quarter of the get's wait for a mere version has a queue of other clients. */
     private static final int IDLE_FASTER = 4;
+
+    /** Links that are equally full send their values at about the same intervals. */
+    private static final int STUCK_LONGER = 4;
 
     private final OperationState state;
     private final Replicas replicas;
@@ -74,11 +77,32 @@ final class HedgeRule {
         final boolean awaitsLostReplica = (awaitsSilentReplica || awaitsSlowLink)
                 && hasOtherReplica
                 && (cannotWait || !permit.limit().isControlled());
-        if (!awaitsLargeValue || hasFasterReplica || awaitsLostReplica) {
+        if (!awaitsLargeValue || hasFasterReplica || awaitsLostReplica || (isLastChance && awaitsStuckLink(waitedNs))) {
             return reads.mayHedge(isLastChance);
         }
         final boolean mustHedge = cannotWait && !permit.meetsFullLinks();
         return permit.isSmall() ? reads.mayHedge(mustHedge) : reads.mayHedgeLarge(mustHedge, permit.largeCount());
+    }
+
+    /**
+     * Whether a late replica has sent no large value during the get's whole wait, while another replica keeps sending them. Under overload
+     * that proves nothing, because the values of other clients may fill the late replica's link.
+     */
+    private boolean awaitsStuckLink(final long waitedNs) {
+        long lateNs = 0;
+        long otherNs = Long.MAX_VALUE;
+        for (int i = 0; i < replicas.count(); i++) {
+            final Node node = replicas.node(i);
+            final long stuckNs = node.largeValueSpeed().stuckNs(state.nowNs());
+            if (state.isOutstanding(i) && state.asksLargeValue(i)) {
+                lateNs = Math.max(lateNs, stuckNs);
+            } else if (!state.isOutstanding(i) && !node.isSilent(state.nowNs())) {
+                otherNs = Math.min(otherNs, stuckNs);
+            }
+        }
+        return lateNs >= waitedNs
+                && otherNs < lateNs / STUCK_LONGER
+                && !permit.limit().isControlled();
     }
 
     /**

@@ -207,25 +207,49 @@ final class NarrowLinksTest {
     void shouldServeSteadyLargeGetsWhenABurstBesideThemMeetsASlowLink(final long seed) {
         final CallStream gets = new CallStream(0, Job.GET, 1_000_000, 8);
         final LoadedCluster load = NEAR.start(seed, true, List.of(gets));
+
+        runBurstsBeside(gets, 3 * SECOND, load, 14, 500e3);
+
+        assertEquals(0, load.count(call -> call.result() != Result.SUCCEEDED), "seed " + seed);
+    }
+
+    /** The burst needs 333 ms on one of the other links. A get that hedges late queues behind steady gets that began after it. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void shouldHedgeAtTheFirstChanceWhenOneLinkIsStuckAndTheOthersAreBusy(final long seed) {
+        final CallStream gets = new CallStream(0, Job.GET, 200_000, 40);
+        final LoadedCluster load = new Deployment(3, 1, 500 * MS, 0, MS).start(seed, true, List.of(gets));
+
+        runBurstsBeside(gets, 1_600 * MS, load, 20, 200e3);
+
+        assertEquals(0, load.count(call -> call.endedNs() - call.beganNs() > 425 * MS), "seed " + seed);
+    }
+
+    /** Six times, the steady gets run for {@code forNs}. After 800 ms, one link becomes slow, and a burst begins. */
+    private static void runBurstsBeside(
+            final CallStream gets,
+            final long forNs,
+            final LoadedCluster load,
+            final int burstSize,
+            final double slowRate) {
         final List<Bandwidth> links = load.limitBandwidth(12e6);
+        final long gapNs = (long) (SECOND / gets.rate());
         gets.rehearse(load);
         for (int burst = 0; burst < 6; burst++) {
             final long beginNs = load.world.nowNs();
-            IntStream.range(0, 24).forEach(call -> load.clients
+            IntStream.range(0, (int) (forNs / gapNs)).forEach(call -> load.clients
                     .get(0)
                     .process()
-                    .at(beginNs + call * SECOND / 8, () -> load.call(0, Job.GET, call % 8, new byte[0])));
+                    .at(beginNs + call * gapNs, () -> load.call(0, Job.GET, call % 8, new byte[0])));
             load.run(800 * MS);
             final Bandwidth download = links.get(2 * (burst % 3) + 1);
-            download.setRate(500e3);
-            IntStream.range(0, 14).forEach(call -> load.call(0, Job.GET, call % 8, new byte[0]));
-            load.run(2_200 * MS);
+            download.setRate(slowRate);
+            IntStream.range(0, burstSize).forEach(call -> load.call(0, Job.GET, call % 8, new byte[0]));
+            load.run(forNs - 800 * MS);
             load.awaitCalls();
             download.setRate(12e6);
             load.run(900 * MS);
         }
-
-        assertEquals(0, load.count(call -> call.result() != Result.SUCCEEDED), "seed " + seed);
     }
 
     /** The slow link still carries versions, so its replica is not silent, and the steady gets keep the other replicas busy. */
