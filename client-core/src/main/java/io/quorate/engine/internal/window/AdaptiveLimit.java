@@ -24,11 +24,6 @@ public final class AdaptiveLimit {
 
     private static final int CHECKS_PER_PROMPT = 8;
 
-    /** A bound that is so full, with answers that take so much of its horizon, will soon be too small. */
-    private static final double FULL_SHARE = 0.6;
-
-    private static final double SLOW_SHARE = 0.67;
-
     /** What it limits. The methods take no lock, and any thread calls them. */
     public interface Load {
         /** The full size of the window. */
@@ -209,6 +204,11 @@ public final class AdaptiveLimit {
         return answers.durationNs();
     }
 
+    /** How long operations take, if that has been long for a while; otherwise 0. */
+    long lastingOperationNs() {
+        return answers.lastingDurationNs();
+    }
+
     /** Comes before an operation of so many keys asks for the limit. {@code startingCount} others have passed, but are not in flight yet. */
     public void beforeStart(final int weight, final int startingCount, final long nowNs) {
         if (nowNs - openUntilNs > 0 && isAdaptive && (!isControlled() || load.inFlight() == 0)) {
@@ -275,6 +275,7 @@ public final class AdaptiveLimit {
     }
 
     private synchronized void takePhase(final Flight flight, final long nowNs) {
+        answers.addPhase(flight, baseline.lowestNs(), nowNs);
         if (control != null) {
             control.onPhaseEnd(flight, nowNs);
             follow(control);
@@ -342,8 +343,9 @@ public final class AdaptiveLimit {
 
     private void onAnswer(final Flight flight, final long rttNs, final long nowNs) {
         openIfDistant(flight, nowNs);
-        // Then the bound itself keeps the delay level.
-        final boolean holdsCallsBack = stage == Stage.BOUNDED && load.hasWaiters() && load.inFlight() >= limit / 2;
+        // Then the bound or the window's full size keeps the delay level, so a level delay shows no distance.
+        final boolean holdsCallsBack =
+                stage == Stage.BOUNDED && load.hasWaiters() && load.inFlight() >= Math.min(limit, load.capacity()) / 2;
         if (!holdsCallsBack) {
             baseline.observe(rttNs, nowNs);
         }
@@ -359,11 +361,10 @@ public final class AdaptiveLimit {
     private void onLateAnswer(final Flight flight, final long nowNs) {
         final long horizonNs = new Scale(Math.max(flight.timeoutNs(), scale.timeoutNs())).horizonNs();
         final long durationNs = flight.durationNs(nowNs);
-        final boolean isRising = durationNs > SLOW_SHARE * horizonNs && answers.keepSlowing();
-        // The bound itself may keep the delay just below that. Other clients would then yield, and this one would not.
-        final boolean isHeldLevel = load.hasWaiters() && durationNs > horizonNs / 2 && answers.staySlow(nowNs);
-        if (load.inFlight() >= FULL_SHARE * get()
-                && (isRising || isHeldLevel)
+        // The bound itself may keep the delay from rising far. Other clients would then yield, and this one would not.
+        final boolean isHeldLevel = load.hasWaiters() && answers.staySlow(nowNs);
+        if (durationNs > horizonNs / 2
+                && (answers.keepSlowing() || isHeldLevel)
                 && !areLargeValuesToBlame(Long.MAX_VALUE, nowNs)) {
             beginControl(flight.rttNs(nowNs), nowNs);
         } else {

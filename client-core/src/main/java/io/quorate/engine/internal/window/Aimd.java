@@ -134,9 +134,10 @@ final class Aimd {
             raise(flight.weight(), Math.max(meanRttNs, (double) rttNs), nowNs);
         }
         // A distant client has few rounds in a timeout, too few to double its way back. The first try leaves space for
-        // bursts, and each further one takes half as much.
+        // bursts, and each further one takes half as much. A single quick answer may only have found a gap in the
+        // queue.
         final double onRoute = formerRate * baseline.distanceNs() * meanRoundTrips;
-        if (isIdle((double) rttNs) && limit < onRoute) {
+        if (isIdle(Math.max(meanRttNs, (double) rttNs)) && limit < onRoute) {
             limit = onRoute;
             formerRate /= 2;
         }

@@ -17,12 +17,17 @@ final class LatestAnswers {
 
     private volatile long durationNs;
     private volatile long lateNs;
+    /** See {@link #lastingDurationNs}. */
+    private volatile long lastingDurationNs;
     /** 0 before the first answer, and after {@link #forgetQuickest}. */
     private volatile long quickestRttNs;
 
     private double servedRate;
     private long answeredNs;
     private long timelyNs;
+    /** The last answer that took at most a quarter of the timeout, distance included, or that ended a silence as long. */
+    private long shortNs;
+
     private long promptSentNs;
     /** The first of the slow answers since the last timely one, or the slowest of its burst; 0 if there is none. */
     private long firstSlowRttNs;
@@ -30,18 +35,27 @@ final class LatestAnswers {
     private long firstSlowNs;
     private long firstSlowSentNs;
 
+    /** Whether the latest answer was a slow one to a phase after which its operation went on. */
+    private boolean wasPhaseSlow;
+
     LatestAnswers(final Scale scale, final long nowNs) {
         this.scale = scale;
         this.lateNs = nowNs - DRAINING_TIMEOUTS * scale.timeoutNs();
         this.answeredNs = nowNs;
         this.timelyNs = nowNs;
+        this.shortNs = nowNs;
         this.promptSentNs = nowNs;
     }
 
     void add(final Flight flight, final long distanceNs, final long nowNs) {
-        answeredNs = nowNs;
+        wasPhaseSlow = false;
         rttNs = flight.rttNs(nowNs);
         durationNs = flight.durationNs(nowNs);
+        if (durationNs <= scale.timeoutNs() / 4 || silenceNs(nowNs) > scale.timeoutNs() / 4) {
+            shortNs = nowNs;
+        }
+        lastingDurationNs = nowNs - shortNs > scale.timeoutNs() / 2 ? durationNs : 0;
+        answeredNs = nowNs;
         if (quickestRttNs == 0 || rttNs < quickestRttNs) {
             quickestRttNs = rttNs;
         }
@@ -52,7 +66,7 @@ final class LatestAnswers {
         if (rttNs - distanceNs <= scale.promptNs()) {
             promptSentNs = flight.sentNs();
         }
-        if ((rttNs - distanceNs) * flight.roundTrips(nowNs) <= scale.timeoutNs() / 4.0) {
+        if (!isSlow(flight, distanceNs, nowNs)) {
             timelyNs = nowNs;
             firstSlowRttNs = 0;
         } else if (firstSlowRttNs == 0) {
@@ -63,6 +77,15 @@ final class LatestAnswers {
             // The answers of one burst come ever later too. Only what was sent after it can show a growing queue.
             firstSlowRttNs = Math.max(firstSlowRttNs, rttNs);
         }
+    }
+
+    /** If the queues grow fast, only the first phases of operations are answered, and no operation ends with a slow answer. */
+    void addPhase(final Flight flight, final long distanceNs, final long nowNs) {
+        wasPhaseSlow = isSlow(flight, distanceNs, nowNs);
+    }
+
+    private boolean isSlow(final Flight flight, final long distanceNs, final long nowNs) {
+        return (flight.rttNs(nowNs) - distanceNs) * flight.roundTrips(nowNs) > scale.timeoutNs() / 4.0;
     }
 
     long rttNs() {
@@ -80,6 +103,14 @@ final class LatestAnswers {
 
     long durationNs() {
         return durationNs;
+    }
+
+    /**
+     * The latest duration, if for half a timeout all operations have taken over a quarter of it; otherwise 0. After a pause, only the first
+     * answers take so long.
+     */
+    long lastingDurationNs() {
+        return lastingDurationNs;
     }
 
     /** In operations per nanosecond, by Little's law. */
@@ -107,7 +138,7 @@ final class LatestAnswers {
 
     /** Whether the answers have stopped without becoming slow first, as in an outage. */
     boolean haveStopped(final long nowNs) {
-        return silenceNs(nowNs) > scale.timeoutNs() / 2 && firstSlowRttNs == 0;
+        return silenceNs(nowNs) > scale.timeoutNs() / 2 && firstSlowRttNs == 0 && !wasPhaseSlow;
     }
 
     /** A growing queue makes slow answers slower. After a pause they get quicker, and distance keeps them level. */

@@ -107,7 +107,10 @@ public final class Shedding {
         if (neededNs == 0) {
             // Fast nodes answer a full window in time, so only the client's queue overflows.
             final boolean keepsShedding = hasShedLately(nowNs) && lastShedNs - firstShedNs > scale.timeoutNs();
-            return keepsShedding && !hasBegun && leadNs > 0 ? quarterNs + leadNs / 4 : 0;
+            final long forBegunWorkNs = keepsShedding && !hasBegun && leadNs > 0 ? quarterNs + leadNs / 4 : 0;
+            // If the nodes need longer than the quarter with which a waiter may begin, every waiter would end in doubt.
+            final long lastingNs = limit.lastingOperationNs();
+            return Math.max(forBegunWorkNs, Math.min(timeoutNs / 2, lastingNs + lastingNs / 8));
         }
         if (!isStrict(nowNs)) {
             // At first, the mean delay is still that of the queue which is draining.

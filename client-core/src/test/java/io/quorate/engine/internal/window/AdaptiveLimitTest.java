@@ -209,6 +209,51 @@ final class AdaptiveLimitTest {
     }
 
     @Test
+    void shouldShrinkWhenNodesThatSeemDownHaveAnsweredAFirstPhaseSlowly() {
+        rig.startAfter(200, 100);
+        rig.pass(1_000);
+        limit.onPhaseEnd(LimitRig.flight(rig.nowNs - 1_100 * MS, 100), rig.nowNs);
+        rig.pass(800);
+        rig.end(End.NO_QUORUM, 2_000);
+
+        assertTrue(limit.isControlled());
+    }
+
+    @Test
+    void shouldKeepItsBaselineRttWhenTheFullWindowKeepsTheDelayLevel() {
+        rig.startAfter(200, 3_000);
+        rig.inFlight = rig.capacity();
+        rig.hasWaiters = true;
+        for (int answer = 0; answer < 100; answer++) {
+            rig.pass(100);
+            rig.end(End.ANSWERED, 600);
+        }
+
+        assertEquals(0, limit.baselineRttNs());
+    }
+
+    @Test
+    void shouldRefuseAWaiterWithTooLittleTimeOnlyWhenOperationsStayLong() {
+        rig.startAfter(1_500, 100);
+        rig.end(End.ANSWERED, 700);
+        assertFalse(shedsAWaiterWith(600));
+
+        for (int answer = 0; answer < 11; answer++) {
+            rig.pass(100);
+            rig.end(End.ANSWERED, 700);
+        }
+        assertTrue(shedsAWaiterWith(600));
+        assertFalse(shedsAWaiterWith(800));
+
+        rig.end(End.ANSWERED, 300);
+        assertFalse(shedsAWaiterWith(600));
+    }
+
+    private boolean shedsAWaiterWith(final long leftMs) {
+        return limit.shedding().sheds(rig.nowNs, rig.nowNs + leftMs * MS, LimitRig.TIMEOUT_NS, null);
+    }
+
+    @Test
     void shouldNotCutWhenALaterOperationHasOvertakenATimeout() {
         rig.overloaded().hasWaiters = true;
         rig.pass(4_000);
