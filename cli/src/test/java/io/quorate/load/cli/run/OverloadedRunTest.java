@@ -9,11 +9,15 @@ import io.quorate.load.cli.TestNodes;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageEngine;
 import io.quorate.testkit.ForwardingEngine;
+import io.quorate.testkit.TestRequest;
 import io.quorate.transport.ReplicaRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
@@ -30,16 +34,34 @@ class OverloadedRunTest {
     @TempDir
     private Path temp;
 
-    /** Stores at most 200 values a second. */
+    /**
+     * Stores at most 200 values a second, on a thread of its own. An engine that blocked the node's event loop would also hold back the
+     * replies, and the client would take that silence for an outage.
+     */
     private static final class SlowEngine extends ForwardingEngine {
+        private final ExecutorService disk = Executors.newSingleThreadExecutor();
+        private volatile boolean isClosing;
+
         SlowEngine(final StorageEngine engine) {
             super(engine);
         }
 
         @Override
-        public synchronized void store(final ReplicaRequest request, final NodeReply reply) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-            super.store(request, reply);
+        public void store(final ReplicaRequest request, final NodeReply reply) {
+            final TestRequest copy = TestRequest.copyOf(request);
+            disk.execute(() -> {
+                LockSupport.parkNanos(isClosing ? 0 : TimeUnit.MILLISECONDS.toNanos(5));
+                super.store(copy, reply);
+            });
+        }
+
+        @Override
+        public void close() {
+            isClosing = true;
+            CompletableFuture.runAsync(super::close, disk)
+                    .orTimeout(30, TimeUnit.SECONDS)
+                    .join();
+            disk.shutdown();
         }
     }
 
