@@ -27,6 +27,11 @@ final class KotlinFields extends NopAnnotationIntrospector {
         return names.isEmpty() ? null : names;
     }
 
+    @Override
+    public @Nullable Object findDeserializer(final Annotated annotated) {
+        return namesOfHidden(annotated).isEmpty() ? null : UnsignedNumbers.readerOf(annotated.getRawType());
+    }
+
     private static List<PropertyName> namesOfHidden(final Annotated annotated) {
         if (!(annotated instanceof AnnotatedField field) || !KotlinNames.isKotlin(field.getDeclaringClass())) {
             return List.of();

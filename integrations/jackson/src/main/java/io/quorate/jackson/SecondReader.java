@@ -66,7 +66,7 @@ final class SecondReader {
             LoggerFactory.getLogger(JacksonCodec.class)
                     .warn(
                             "Jackson's Kotlin module refused a stored value of {}, so it was read without calling its constructor with the stored"
-                                    + " properties. A property that cannot be read that way has its default. Make the class accept its stored values ({})",
+                                    + " properties. Some properties may therefore have their defaults. Make the class accept its stored values ({})",
                             type.getName(),
                             refusal.getMessage());
         }

@@ -108,6 +108,9 @@ data class Cart(
 data class Basket(var items: Int = 1, val isGift: Boolean = false) {
     var id: Id? = null
     var views = 0u
+    var bytes = 0uL
+    var port: UShort = 0u
+    var owner = Id(0)
 
     init {
         require(items > 0)
@@ -176,12 +179,18 @@ class JsonTest {
     }
 
     @Test
+    fun shouldReadEveryPropertyWhenAnUnsignedOneExceedsItsSignedType() {
+        val codec = JacksonCodec.of(Basket::class.java)
+        val basket = Basket(2, true).apply { views = 4_000_000_000u; bytes = ULong.MAX_VALUE; port = 40_000u; owner = Id(-42) }
+        val read = codec.decode(codec.encode(basket))
+        assertEquals(basket.run { listOf(this, views, bytes, port, owner) }, read.run { listOf(this, views, bytes, port, owner) })
+    }
+
+    @Test
     fun shouldReadTheOtherPropertiesWhenNoReaderCanSetOne() {
         val codec = JacksonCodec.of(Basket::class.java)
         val refused = Basket(1, true).apply { items = 0; id = Id(3) }
         assertEquals(refused, codec.decode(plain.writeValueAsBytes(refused)))
-        val unsigned = Basket(2, true).apply { views = 4_000_000_000u }
-        assertEquals(unsigned, codec.decode(codec.encode(unsigned)))
 
         val offer = plain.writeValueAsBytes(Offer(1, Required("Zoë", 30)).apply { items = 0 })
         assertEquals(0, JacksonCodec.of(Offer::class.java).decode(offer).items)
