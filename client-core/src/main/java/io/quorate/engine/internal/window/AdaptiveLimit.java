@@ -363,9 +363,9 @@ public final class AdaptiveLimit {
         final long durationNs = flight.durationNs(nowNs);
         // The bound itself may keep the delay from rising far. Other clients would then yield, and this one would not.
         final boolean isHeldLevel = load.hasWaiters() && answers.staySlow(nowNs);
-        if (durationNs > horizonNs / 2
-                && (answers.keepSlowing() || isHeldLevel)
-                && !areLargeValuesToBlame(Long.MAX_VALUE, nowNs)) {
+        // Several quick phases make a long operation too.
+        final boolean isLong = durationNs > horizonNs / 2 && flight.rttNs(nowNs) > horizonNs / 3;
+        if (isLong && (answers.keepSlowing() || isHeldLevel) && !areLargeValuesToBlame(Long.MAX_VALUE, nowNs)) {
             beginControl(flight.rttNs(nowNs), nowNs);
         } else {
             // By Little's law, the nodes have served what was in flight within this duration.

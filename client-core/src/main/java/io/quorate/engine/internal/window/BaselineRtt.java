@@ -49,7 +49,8 @@ final class BaselineRtt {
 
     void lowerTo(final long rttNs) {
         if (rttNs < lowestNs) {
-            usualNs = scale.areAlike(rttNs, lowestNs) ? usualNs : rttNs;
+            // Only the jitter stays. Otherwise a queue that drains slowly would remain in the usual round trip.
+            usualNs = scale.areAlike(rttNs, lowestNs) ? usualNs - (lowestNs - rttNs) : rttNs;
             lowestNs = rttNs;
         }
     }

@@ -110,7 +110,7 @@ public final class Shedding {
             final long forBegunWorkNs = keepsShedding && !hasBegun && leadNs > 0 ? quarterNs + leadNs / 4 : 0;
             // If the nodes need longer than the quarter with which a waiter may begin, every waiter would end in doubt.
             final long lastingNs = limit.lastingOperationNs();
-            return Math.max(forBegunWorkNs, Math.min(timeoutNs / 2, lastingNs + lastingNs / 8));
+            return Math.max(forBegunWorkNs, Math.min(timeoutNs - quarterNs, lastingNs + lastingNs / 8));
         }
         if (!isStrict(nowNs)) {
             // At first, the mean delay is still that of the queue which is draining.

@@ -249,6 +249,16 @@ final class AdaptiveLimitTest {
         assertFalse(shedsAWaiterWith(600));
     }
 
+    @Test
+    void shouldLowerItsBaselineRttWhenAQueueDrainsSlowly() {
+        limit.onRingAnswer(400 * MS, false);
+        for (int rttMs = 390; rttMs >= 150; rttMs -= 10) {
+            rig.end(End.ANSWERED, rttMs);
+        }
+
+        assertEquals(150 * MS, limit.baselineRttNs());
+    }
+
     private boolean shedsAWaiterWith(final long leftMs) {
         return limit.shedding().sheds(rig.nowNs, rig.nowNs + leftMs * MS, LimitRig.TIMEOUT_NS, null);
     }

@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The load stays level, but all nodes become slow and stay so. In {@link PeakTest}, the load rises instead. */
+/** The answers of all nodes become slow, and stay so. {@link PeakTest} has the loads that rise far above the capacity. */
 @Tag("slow")
 @ExtendWith(QuietLogs.class)
 final class SlowdownTest {
@@ -77,6 +78,36 @@ final class SlowdownTest {
             outages += served(load) == 0 ? 1 : 0;
         }
         assertEquals(0, outages, "periods without a success, with seed " + SEED);
+    }
+
+    /** The calls in flight go out on the short route and return on the long one, so the delay rises in two steps. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3, 4})
+    void shouldFailNoCallWhenTheRouteBecomesLongAtOnce(final long seed) {
+        final LoadedCluster load = new LoadedCluster(seed, 3, 4, client -> true);
+        load.limitCapacity(5 * MS, 0);
+        load.offer(Job.PUT, 120, 2 * SECOND);
+
+        load.setDistance(1_200 * MS);
+        load.offer(Job.PUT, 120, 10 * SECOND);
+        load.awaitCalls();
+
+        assertEquals(load.ended.size(), served(load), "seed " + seed);
+    }
+
+    @Test
+    void shouldRefuseNoUpdateWhenItsThreeRoundTripsFitIntoTheTimeout() {
+        final LoadedCluster load = new LoadedCluster(3, 4, client -> true);
+        load.limitCapacity(5 * MS, 0);
+        final long untilNs = load.world.nowNs() + 16 * SECOND;
+        IntStream.range(0, 90).forEach(caller -> load.clients
+                .get(caller % 4)
+                .process()
+                .after(1 + caller * 45 * MS, () -> load.repeat(caller % 4, Job.UPDATE, untilNs)));
+
+        load.world.runUntil(untilNs);
+
+        assertEquals(load.ended.size(), served(load), "seed " + SEED);
     }
 
     private static LoadedCluster slowedDown(
