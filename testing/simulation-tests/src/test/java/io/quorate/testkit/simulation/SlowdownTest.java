@@ -103,7 +103,7 @@ final class SlowdownTest {
         IntStream.range(0, 90).forEach(caller -> load.clients
                 .get(caller % 4)
                 .process()
-                .after(1 + caller * 45 * MS, () -> load.repeat(caller % 4, Job.UPDATE, untilNs)));
+                .after(1 + 45 * MS * caller, () -> load.repeat(caller % 4, Job.UPDATE, untilNs)));
 
         load.world.runUntil(untilNs);
 
