@@ -5,11 +5,12 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a number into a field that may be of an unsigned Kotlin type. The JVM knows only the signed type of the same width. */
+/** Reads a number into a field of an unsigned Kotlin type. The JVM knows only the signed type of the same width. */
 final class UnsignedNumbers extends JsonDeserializer<Object> {
 
     private final Class<?> type;
@@ -22,15 +23,34 @@ final class UnsignedNumbers extends JsonDeserializer<Object> {
         this.narrow = narrow;
     }
 
-    /** Null if the type needs no such reader. Jackson itself accepts unsigned bytes. */
-    static @Nullable UnsignedNumbers readerOf(final Class<?> type) {
-        if (type == short.class) {
-            return new UnsignedNumbers(type, Short.SIZE, BigInteger::shortValue);
+    /** Null if the field needs no such reader. Jackson itself accepts unsigned bytes. */
+    static @Nullable UnsignedNumbers readerOf(final Field field) {
+        return switch (field.getType().isPrimitive() ? kotlinTypeOf(field) : "") {
+            case "kotlin.UShort" -> new UnsignedNumbers(short.class, Short.SIZE, BigInteger::shortValue);
+            case "kotlin.UInt" -> new UnsignedNumbers(int.class, Integer.SIZE, BigInteger::intValue);
+            case "kotlin.ULong" -> new UnsignedNumbers(long.class, Long.SIZE, BigInteger::longValue);
+            default -> null;
+        };
+    }
+
+    /** Asks kotlin-reflect, which Jackson's Kotlin module brings. Returns an empty string if that does not know the field. */
+    private static String kotlinTypeOf(final Field field) {
+        final ClassLoader loader = field.getDeclaringClass().getClassLoader();
+        try {
+            final Object property = Class.forName("kotlin.reflect.jvm.ReflectJvmMapping", true, loader)
+                    .getMethod("getKotlinProperty", Field.class)
+                    .invoke(null, field);
+            if (property == null) {
+                return "";
+            }
+            final Object type = Class.forName("kotlin.reflect.KCallable", true, loader)
+                    .getMethod("getReturnType")
+                    .invoke(property);
+            return String.valueOf(type);
+        } catch (final ReflectiveOperationException | LinkageError e) {
+            // The field then counts as signed, so a number beyond that range is refused, and not wrapped.
+            return "";
         }
-        if (type == int.class) {
-            return new UnsignedNumbers(type, Integer.SIZE, BigInteger::intValue);
-        }
-        return type == long.class ? new UnsignedNumbers(type, Long.SIZE, BigInteger::longValue) : null;
     }
 
     @Override

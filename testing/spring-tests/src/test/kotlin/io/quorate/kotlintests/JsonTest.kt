@@ -112,6 +112,10 @@ data class Basket(var items: Int = 1, val isGift: Boolean = false) {
     var port: UShort = 0u
     var owner = Id(0)
 
+    @get:JvmName("getClicks")
+    @set:JvmName("setClicks")
+    var clicks = 0u
+
     init {
         require(items > 0)
     }
@@ -181,9 +185,15 @@ class JsonTest {
     @Test
     fun shouldReadEveryPropertyWhenAnUnsignedOneExceedsItsSignedType() {
         val codec = JacksonCodec.of(Basket::class.java)
-        val basket = Basket(2, true).apply { views = 4_000_000_000u; bytes = ULong.MAX_VALUE; port = 40_000u; owner = Id(-42) }
+        val basket = Basket(2, true).apply { views = 4_000_000_000u; bytes = ULong.MAX_VALUE; port = 40_000u; owner = Id(-42); clicks = UInt.MAX_VALUE }
         val read = codec.decode(codec.encode(basket))
-        assertEquals(basket.run { listOf(this, views, bytes, port, owner) }, read.run { listOf(this, views, bytes, port, owner) })
+        assertEquals(basket.run { listOf(this, views, bytes, port, owner, clicks) }, read.run { listOf(this, views, bytes, port, owner, clicks) })
+    }
+
+    @Test
+    fun shouldNotWrapANumberWhenItExceedsASignedProperty() {
+        val read = JacksonCodec.of(Basket::class.java).decode("""{"items": 2, "owner": ${ULong.MAX_VALUE}}""".toByteArray())
+        assertEquals(2 to Id(0), read.items to read.owner)
     }
 
     @Test

@@ -57,6 +57,9 @@ class OverloadedRunTest {
 
         @Override
         public void close() {
+            if (isClosing) {
+                return;
+            }
             isClosing = true;
             CompletableFuture.runAsync(super::close, disk)
                     .orTimeout(30, TimeUnit.SECONDS)
