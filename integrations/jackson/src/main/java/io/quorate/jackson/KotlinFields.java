@@ -3,19 +3,14 @@ package io.quorate.jackson;
 import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Shows a reader without Jackson's Kotlin module the fields whose getters it does not recognize. Such a getter has a suffix because it returns a value
- * class, or is named like {@code isPartOf} but returns no Boolean. It also tells that reader which fields are unsigned.
+ * class, or is named like {@code isPartOf} but returns no Boolean.
  */
 final class KotlinFields extends NopAnnotationIntrospector {
 
@@ -30,23 +25,6 @@ final class KotlinFields extends NopAnnotationIntrospector {
     public @Nullable List<PropertyName> findPropertyAliases(final Annotated annotated) {
         final List<PropertyName> names = namesOfHidden(annotated);
         return names.isEmpty() ? null : names;
-    }
-
-    @Override
-    public @Nullable Object findDeserializer(final Annotated annotated) {
-        return fieldOf(annotated).map(UnsignedNumbers::readerOf).orElse(null);
-    }
-
-    /** The field of a Kotlin class that Jackson sets through this member. A setter is visible if {@code @JvmName} has removed its suffix. */
-    private static Optional<Field> fieldOf(final Annotated annotated) {
-        if (!(annotated instanceof AnnotatedMember member) || !KotlinNames.isKotlin(member.getDeclaringClass())) {
-            return Optional.empty();
-        }
-        return Arrays.stream(member.getDeclaringClass().getDeclaredFields())
-                .filter(field -> field.equals(member.getMember())
-                        || (member instanceof AnnotatedMethod
-                                && member.getName().equalsIgnoreCase("set" + field.getName())))
-                .findFirst();
     }
 
     private static List<PropertyName> namesOfHidden(final Annotated annotated) {

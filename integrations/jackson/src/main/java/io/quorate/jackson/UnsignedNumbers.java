@@ -4,9 +4,12 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +26,23 @@ final class UnsignedNumbers extends JsonDeserializer<Object> {
         this.narrow = narrow;
     }
 
-    /** Null if the field needs no such reader. Jackson itself accepts unsigned bytes. */
-    static @Nullable UnsignedNumbers readerOf(final Field field) {
+    /** Null unless the member is such a field or its setter. */
+    static @Nullable UnsignedNumbers readerOf(final AnnotatedMember member) {
+        return Arrays.stream(member.getDeclaringClass().getDeclaredFields())
+                .filter(field -> field.equals(member.getMember()) || isSetterOf(field, member))
+                .findFirst()
+                .map(UnsignedNumbers::readerOfField)
+                .orElse(null);
+    }
+
+    /** The setter's name has a suffix, unless {@code @JvmName} has removed that. */
+    private static boolean isSetterOf(final Field field, final AnnotatedMember member) {
+        return member instanceof AnnotatedMethod
+                && member.getName().replaceFirst("-.*", "").equalsIgnoreCase("set" + field.getName());
+    }
+
+    /** Jackson itself accepts unsigned bytes. */
+    private static @Nullable UnsignedNumbers readerOfField(final Field field) {
         return switch (field.getType().isPrimitive() ? kotlinTypeOf(field) : "") {
             case "kotlin.UShort" -> new UnsignedNumbers(short.class, Short.SIZE, BigInteger::shortValue);
             case "kotlin.UInt" -> new UnsignedNumbers(int.class, Integer.SIZE, BigInteger::intValue);

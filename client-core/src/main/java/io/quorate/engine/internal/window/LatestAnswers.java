@@ -29,16 +29,13 @@ final class LatestAnswers {
     private long shortNs;
 
     private long promptSentNs;
-    /** The first of the slow answers since the last timely one or the last jump, or the slowest of its burst; 0 if there is none. */
+    /** The first of the slow answers since the last timely one, or the slowest of its burst; 0 if there is none. */
     private long firstSlowRttNs;
-
-    /** The slowest answer since the last timely one. */
-    private long slowestRttNs;
 
     private long firstSlowNs;
     private long firstSlowSentNs;
 
-    /** Whether the latest answer was a slow one to a phase that may not have been the last. */
+    /** Whether the latest answer was a slow one to a phase after which its operation went on. */
     private boolean wasPhaseSlow;
 
     LatestAnswers(final Scale scale, final long nowNs) {
@@ -79,11 +76,7 @@ final class LatestAnswers {
         } else if (flight.sentNs() - firstSlowSentNs < scale.atOnceNs()) {
             // The answers of one burst come ever later too. Only what was sent after it can show a growing queue.
             firstSlowRttNs = Math.max(firstSlowRttNs, rttNs);
-        } else if (rttNs > slowestRttNs + slowestRttNs / 2) {
-            // A queue grows gradually, whereas a longer route makes the delay jump.
-            firstSlowRttNs = rttNs;
         }
-        slowestRttNs = firstSlowRttNs == 0 ? 0 : Math.max(slowestRttNs, rttNs);
     }
 
     /** If the queues grow fast, only the first phases of operations are answered, and no operation ends with a slow answer. */
