@@ -35,7 +35,12 @@ final class LatestAnswers {
     private long firstSlowNs;
     private long firstSlowSentNs;
 
-    /** Whether the latest answer was a slow one to a phase after which its operation went on. */
+    /** The round trip at the last step of the delay, and the number of upward steps since the last answer without a queue. */
+    private long stepRttNs;
+
+    private long stepCount;
+
+    /** Whether the latest answer was a slow one to a phase that may not have been the last. */
     private boolean wasPhaseSlow;
 
     LatestAnswers(final Scale scale, final long nowNs) {
@@ -77,6 +82,19 @@ final class LatestAnswers {
             // The answers of one burst come ever later too. Only what was sent after it can show a growing queue.
             firstSlowRttNs = Math.max(firstSlowRttNs, rttNs);
         }
+        countSteps(distanceNs);
+    }
+
+    private void countSteps(final long distanceNs) {
+        final long stepNs = scale.promptNs() / 4;
+        if (rttNs - distanceNs <= stepNs) {
+            stepCount = 0;
+        } else if (rttNs > stepRttNs + stepNs) {
+            stepCount++;
+        } else if (rttNs > stepRttNs - stepNs) {
+            return;
+        }
+        stepRttNs = rttNs;
     }
 
     /** If the queues grow fast, only the first phases of operations are answered, and no operation ends with a slow answer. */
@@ -141,14 +159,19 @@ final class LatestAnswers {
         return silenceNs(nowNs) > scale.timeoutNs() / 2 && firstSlowRttNs == 0 && !wasPhaseSlow;
     }
 
+    /** A longer route takes two steps, since the operations in flight only return on it. A growing queue takes further ones. */
+    private boolean hasRisenInSteps() {
+        return firstSlowRttNs != 0 && stepCount > 2;
+    }
+
     /** A growing queue makes slow answers slower. After a pause they get quicker, and distance keeps them level. */
     boolean keepSlowing() {
-        return firstSlowRttNs != 0 && rttNs > firstSlowRttNs + firstSlowRttNs / 2;
+        return hasRisenInSteps() && rttNs > firstSlowRttNs + firstSlowRttNs / 2;
     }
 
     /** Whether they have been slow for half a timeout, and are now somewhat slower than at first. */
     boolean staySlow(final long nowNs) {
-        return firstSlowRttNs != 0
+        return hasRisenInSteps()
                 && rttNs > firstSlowRttNs + firstSlowRttNs / 5
                 && nowNs - firstSlowNs > scale.timeoutNs() / 2;
     }
