@@ -80,15 +80,6 @@ final class KotlinNames extends AnnotationIntrospectorPair {
                 .toList();
     }
 
-    /** The module writes an unsigned property of a class body as unsigned, but would read it as signed. */
-    @Override
-    public @Nullable Object findDeserializer(final Annotated annotated) {
-        final Object declared = super.findDeserializer(annotated);
-        return declared == null && annotated instanceof AnnotatedMember member && isKotlin(member.getDeclaringClass())
-                ? UnsignedNumbers.readerOf(member)
-                : declared;
-    }
-
     /** A delegated {@code isPartOf} has no field, so it is read only through {@code setPartOf}. */
     private static @Nullable List<PropertyName> aliasesOfSetter(final AnnotatedMethod method) {
         if (method.getParameterCount() != 1 || !method.getName().startsWith(SET)) {

@@ -38,7 +38,11 @@ final class KotlinSupport {
             return Optional.empty();
         }
         try {
-            return Optional.of(new Choice(withModule(plain, type.getClassLoader()), new SecondReader(plain), null));
+            final ObjectMapper mapper = withModule(plain, type.getClassLoader());
+            // A module that lacks kotlin-reflect, or is newer than Jackson, fails only once it looks at a class.
+            mapper.readerFor(type);
+            mapper.writerFor(type);
+            return Optional.of(new Choice(mapper, new SecondReader(plain), null));
         } catch (final ReflectiveOperationException | LinkageError e) {
             if (gaps.unreadable().isEmpty()) {
                 return Optional.empty();
@@ -62,7 +66,9 @@ final class KotlinSupport {
                 Class.forName(BUILDER, true, loader).getConstructor().newInstance();
         final ObjectMapper mapper = plain.copy()
                 .registerModule((Module) builder.getClass().getMethod("build").invoke(builder));
-        return mapper.setAnnotationIntrospector(
+        mapper.setAnnotationIntrospector(
                 new KotlinNames(mapper.getSerializationConfig().getAnnotationIntrospector()));
+        return SettableProperties.keepUnconverted(
+                mapper, plain.getSerializationConfig().getAnnotationIntrospector());
     }
 }

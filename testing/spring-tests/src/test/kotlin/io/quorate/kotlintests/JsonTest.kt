@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties
 import com.fasterxml.jackson.annotation.JsonProperty
 import com.fasterxml.jackson.annotation.JsonSubTypes
 import com.fasterxml.jackson.annotation.JsonTypeInfo
+import com.fasterxml.jackson.databind.DeserializationFeature
 import com.fasterxml.jackson.databind.ObjectMapper
 import com.fasterxml.jackson.databind.PropertyNamingStrategies
 import com.fasterxml.jackson.databind.annotation.JsonNaming
@@ -105,6 +106,30 @@ data class Cart(
     }
 }
 
+typealias Hash = UInt
+
+/** Jackson alone reads the properties of the body, but not that of the constructor. */
+data class Counters(val isLocked: Boolean = false) {
+    @JsonProperty("hash")
+    var hash: Hash = 0u
+
+    @get:JvmName("getCount")
+    @set:JvmName("setCount")
+    var views by Delegates.observable(0u) { _, _, _ -> }
+
+    private var port: UShort = 0u
+
+    fun getPort() = port.toInt()
+
+    fun setPort(number: Int) {
+        port = number.coerceIn(0, 65_535).toUShort()
+    }
+}
+
+sealed class Sized(var bytes: UInt)
+
+class Upload(bytes: UInt) : Sized(bytes)
+
 data class Basket(var items: Int = 1, val isGift: Boolean = false) {
     var id: Id? = null
     var views = 0u
@@ -188,6 +213,34 @@ class JsonTest {
         val basket = Basket(2, true).apply { views = 4_000_000_000u; bytes = ULong.MAX_VALUE; port = 40_000u; owner = Id(-42); clicks = UInt.MAX_VALUE }
         val read = codec.decode(codec.encode(basket))
         assertEquals(basket.run { listOf(this, views, bytes, port, owner, clicks) }, read.run { listOf(this, views, bytes, port, owner, clicks) })
+    }
+
+    @Test
+    fun shouldShareUnsignedPropertiesWhenAnotherInstanceHasNoModule() {
+        val counters = Counters().apply { hash = 4_000_000_000u; views = UInt.MAX_VALUE; setPort(50_000) }
+        val codec = JacksonCodec.of(Counters::class.java)
+        val without = JacksonCodec.of(ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES), Counters::class.java)
+        for ((writer, reader) in listOf(codec to codec, codec to without, without to codec)) {
+            val read = reader.decode(writer.encode(counters))
+            assertEquals(counters.run { listOf(hash, views, getPort()) }, read.run { listOf(hash, views, getPort()) })
+        }
+    }
+
+    @Test
+    fun shouldKeepAnUnsignedPropertyWhenOnlyTheConstructorOfASubclassTakesIt() {
+        val codec = JacksonCodec.of(Upload::class.java)
+        assertEquals(UInt.MAX_VALUE, codec.decode(codec.encode(Upload(UInt.MAX_VALUE))).bytes)
+    }
+
+    @Test
+    fun shouldWorkWithoutTheModuleWhenThatLacksKotlinReflect() {
+        val path = System.getProperty("java.class.path").split(File.pathSeparator).filter { "kotlin-reflect" !in it }
+        URLClassLoader(path.map { File(it).toURI().toURL() }.toTypedArray(), ClassLoader.getPlatformClassLoader()).use { loader ->
+            val of = loader.loadClass(JacksonCodec::class.java.name).getMethod("of", Class::class.java)
+            val codec = of.invoke(null, loader.loadClass(Flagged::class.java.name))
+            val read = of.returnType.getMethod("decode", ByteArray::class.java).invoke(codec, """{"name": "Zoë"}""".toByteArray())
+            assertEquals("${Flagged("Zoë")}", "$read")
+        }
     }
 
     @Test
