@@ -365,7 +365,8 @@ public final class AdaptiveLimit {
         final boolean isHeldLevel = load.hasWaiters() && answers.staySlow(nowNs);
         // Several quick phases make a long operation too.
         final boolean isLong = durationNs > horizonNs / 2 && flight.rttNs(nowNs) > horizonNs / 3;
-        if (isLong && (answers.keepSlowing() || isHeldLevel) && !areLargeValuesToBlame(Long.MAX_VALUE, nowNs)) {
+        final boolean showsQueue = answers.keepSlowing() || isHeldLevel || answers.approachTimeout(flight);
+        if (isLong && showsQueue && !areLargeValuesToBlame(Long.MAX_VALUE, nowNs)) {
             beginControl(flight.rttNs(nowNs), nowNs);
         } else {
             // By Little's law, the nodes have served what was in flight within this duration.
@@ -430,7 +431,8 @@ public final class AdaptiveLimit {
         final double rate = Math.max(answers.servedRate(), bound.formerRate());
         shedding.onControl(nowNs);
         answers.forgetQuickest();
-        control = new Aimd(scale, size, baseline, new Aimd.Onset(load.inFlight(), rate, rttNs, answers.rttNs()), nowNs);
+        final Aimd.Onset onset = new Aimd.Onset(load.inFlight(), rate, rttNs, answers.rttNs(), answers.roundTrips());
+        control = new Aimd(scale, size, baseline, onset, nowNs);
         follow(control);
         stage = Stage.CONTROLLED;
     }

@@ -24,8 +24,14 @@ final class Aimd {
      * @param rate the operations per nanosecond that the nodes have served before it
      * @param rttNs the longest delay so far, which may be that of a timeout
      * @param answerRttNs the delay of the last answer
+     * @param roundTrips how many round trips the operation of that answer took
      */
-    record Onset(int inFlight, double rate, long rttNs, long answerRttNs) {}
+    record Onset(int inFlight, double rate, long rttNs, long answerRttNs, double roundTrips) {
+        /** Whether a rising delay showed the overload before any timeout, and one round trip is all that an operation needs. */
+        boolean isRiseOfPlainCalls() {
+            return rttNs == answerRttNs && roundTrips == 1;
+        }
+    }
 
     /** The limit and the baseline RTT before cuts were undone, and the baseline RTT after that. */
     private record Undo(double limit, long baselineNs, long raisedNs) {}
@@ -35,6 +41,8 @@ final class Aimd {
     private final BaselineRtt baseline;
     private final FutileCuts futileCuts;
     private final long beganNs;
+    /** The delay of a queue that the waiters need not allow for, because the first cut drains it before they are sent; otherwise 0. */
+    private final long firstQueueNs;
 
     private double limit;
     private double meanRttNs;
@@ -66,7 +74,9 @@ final class Aimd {
         // behind the others.
         this.limit = onset.inFlight() * Math.min(1, (double) goalNs() / onset.rttNs());
         this.meanRttNs = (double) baseline.usualNs();
-        this.meanDurationNs = (double) onset.rttNs();
+        // With several round trips or with large values, too low a guess would leave many calls in doubt.
+        this.firstQueueNs = size == SizeClass.SMALL && onset.isRiseOfPlainCalls() ? onset.rttNs() : 0;
+        this.meanDurationNs = (double) (firstQueueNs > 0 ? Math.min(firstQueueNs, goalNs()) : onset.rttNs());
         cut(onset.rttNs(), nowNs);
     }
 
@@ -140,6 +150,8 @@ final class Aimd {
         if (isIdle(Math.max(meanRttNs, (double) rttNs)) && limit < onRoute) {
             limit = onRoute;
             formerRate /= 2;
+            // If the nodes are still slow, this try brings that queue back.
+            meanDurationNs = Math.max(meanDurationNs, (double) firstQueueNs);
         }
     }
 

@@ -78,20 +78,26 @@ final class LatestAnswers {
             firstSlowRttNs = rttNs;
             firstSlowNs = nowNs;
             firstSlowSentNs = flight.sentNs();
-        } else if (flight.sentNs() - firstSlowSentNs < scale.atOnceNs()) {
+        } else if (isOfFirstSlowBurst(flight)) {
             // The answers of one burst come ever later too. Only what was sent after it can show a growing queue.
             firstSlowRttNs = Math.max(firstSlowRttNs, rttNs);
         }
         countSteps(distanceNs);
     }
 
+    private boolean isOfFirstSlowBurst(final Flight flight) {
+        return flight.sentNs() - firstSlowSentNs < scale.atOnceNs();
+    }
+
     private void countSteps(final long distanceNs) {
-        final long stepNs = scale.promptNs() / 4;
+        // A step exceeds the jitter of a long route. The round trips of one operation share it, since their delays add
+        // up.
+        final long stepNs = (long) (scale.promptNs() / roundTrips());
         if (rttNs - distanceNs <= stepNs) {
             stepCount = 0;
         } else if (rttNs > stepRttNs + stepNs) {
             stepCount++;
-        } else if (rttNs > stepRttNs - stepNs) {
+        } else if (rttNs > stepRttNs - stepRttNs / 3) {
             return;
         }
         stepRttNs = rttNs;
@@ -104,6 +110,11 @@ final class LatestAnswers {
 
     private boolean isSlow(final Flight flight, final long distanceNs, final long nowNs) {
         return (flight.rttNs(nowNs) - distanceNs) * flight.roundTrips(nowNs) > scale.timeoutNs() / 4.0;
+    }
+
+    /** The latest duration, as a multiple of its slowest round trip. */
+    double roundTrips() {
+        return rttNs == 0 ? 1 : (double) durationNs / rttNs;
     }
 
     long rttNs() {
@@ -167,6 +178,17 @@ final class LatestAnswers {
     /** A growing queue makes slow answers slower. After a pause they get quicker, and distance keeps them level. */
     boolean keepSlowing() {
         return hasRisenInSteps() && rttNs > firstSlowRttNs + firstSlowRttNs / 2;
+    }
+
+    /**
+     * Whether a growing queue has made an operation of several round trips take two thirds of the timeout. Such operations time out before a
+     * single round trip has risen far.
+     */
+    boolean approachTimeout(final Flight flight) {
+        return hasRisenInSteps()
+                && roundTrips() > 1
+                && durationNs > 2 * scale.timeoutNs() / 3
+                && !isOfFirstSlowBurst(flight);
     }
 
     /** Whether they have been slow for half a timeout, and are now somewhat slower than at first. */

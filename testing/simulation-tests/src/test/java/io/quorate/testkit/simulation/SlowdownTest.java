@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The answers of all nodes become slow, and stay so. {@link PeakTest} has the loads that rise far above the capacity. */
 @Tag("slow")
@@ -82,9 +81,10 @@ final class SlowdownTest {
 
     /** The calls in flight go out on the short route and return on the long one, so the delay rises in two steps. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 3, 4})
-    void shouldFailNoCallWhenTheRouteBecomesLongAtOnce(final long seed) {
-        final LoadedCluster load = new LoadedCluster(seed, 3, 4, client -> true);
+    @CsvSource({"1, 0.5", "3, 0.5", "4, 0.5", "1, 80", "2, 80", "3, 80"})
+    void shouldFailNoCallWhenTheRouteBecomesLongAtOnce(final long seed, final double jitterMs) {
+        final LoadedCluster load =
+                new LoadedCluster(seed, 3, 4, client -> true, Crowd.TIMEOUT_NS, 0, (long) (jitterMs * MS));
         load.limitCapacity(5 * MS, 0);
         load.offer(Job.PUT, 120, 2 * SECOND);
 
@@ -108,6 +108,35 @@ final class SlowdownTest {
         load.world.runUntil(untilNs);
 
         assertEquals(load.ended.size(), served(load), "seed " + SEED);
+    }
+
+    /** The first cut drains the nodes' queue, so the calls that wait in the client meet a short one. */
+    @Test
+    void shouldServeItsWaitersWhenAShortPeakOfADistantClientEnds() {
+        final LoadedCluster load = new LoadedCluster(SEED, 3, 1, client -> true, Crowd.TIMEOUT_NS, 150 * MS, MS / 2);
+        load.limitCapacity(4 * MS, 0);
+        load.offer(Job.PUT, 125, 4 * SECOND);
+        load.ended.clear();
+
+        load.offer(Job.PUT, 500, 3 * SECOND);
+        load.awaitCalls();
+
+        // The nodes can serve 250 calls a second, for the peak and for most of one timeout.
+        assertTrue(served(load) > 1_000, served(load) + " calls, with seed " + SEED);
+    }
+
+    /** Each round trip stays level behind the bound, while the three of an update add up to nearly the timeout. */
+    @Test
+    void shouldLeaveFewUpdatesInDoubtWhenOnlyTheirWholeDurationKeepsRising() {
+        final LoadedCluster load = new LoadedCluster(3, 4, client -> true);
+        load.limitCapacity(2 * MS, 0);
+        load.offer(Job.UPDATE, 125, 4 * SECOND);
+
+        load.offer(Job.UPDATE, 1_000, 3 * SECOND);
+        load.awaitCalls();
+
+        final long inDoubt = load.count(call -> call.result() == Result.IN_DOUBT);
+        assertTrue(inDoubt < 100, inDoubt + " calls, with seed " + SEED);
     }
 
     private static LoadedCluster slowedDown(
