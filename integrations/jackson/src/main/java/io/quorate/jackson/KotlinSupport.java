@@ -68,7 +68,6 @@ final class KotlinSupport {
                 .registerModule((Module) builder.getClass().getMethod("build").invoke(builder));
         mapper.setAnnotationIntrospector(
                 new KotlinNames(mapper.getSerializationConfig().getAnnotationIntrospector()));
-        return SettableProperties.keepUnconverted(
-                mapper, plain.getSerializationConfig().getAnnotationIntrospector());
+        return WrappedTypes.writeAsRead(mapper, plain.getSerializationConfig().getAnnotationIntrospector());
     }
 }

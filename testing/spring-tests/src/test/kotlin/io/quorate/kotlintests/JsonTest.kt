@@ -1,5 +1,6 @@
 package io.quorate.kotlintests
 
+import com.fasterxml.jackson.annotation.JsonCreator
 import com.fasterxml.jackson.annotation.JsonIgnore
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties
 import com.fasterxml.jackson.annotation.JsonProperty
@@ -130,6 +131,19 @@ sealed class Sized(var bytes: UInt)
 
 class Upload(bytes: UInt) : Sized(bytes)
 
+class Checksum @JsonCreator constructor(@JsonProperty("bits") bits: Long) {
+    @get:JvmName("getBits")
+    val bits = bits.toULong()
+}
+
+data class QuotaFields(val bytes: UInt)
+
+class Quota @JsonCreator(mode = JsonCreator.Mode.DELEGATING) constructor(fields: QuotaFields) {
+    val bytes = fields.bytes
+}
+
+class Folder(val isShared: Boolean, val checksum: Checksum, val quota: Quota)
+
 data class Basket(var items: Int = 1, val isGift: Boolean = false) {
     var id: Id? = null
     var views = 0u
@@ -230,6 +244,13 @@ class JsonTest {
     fun shouldKeepAnUnsignedPropertyWhenOnlyTheConstructorOfASubclassTakesIt() {
         val codec = JacksonCodec.of(Upload::class.java)
         assertEquals(UInt.MAX_VALUE, codec.decode(codec.encode(Upload(UInt.MAX_VALUE))).bytes)
+    }
+
+    @Test
+    fun shouldKeepUnsignedPropertiesWhenACreatorTakesThemInAnotherForm() {
+        val codec = JacksonCodec.of(Folder::class.java)
+        val read = codec.decode(codec.encode(Folder(true, Checksum(-1), Quota(QuotaFields(UInt.MAX_VALUE)))))
+        assertEquals(ULong.MAX_VALUE to UInt.MAX_VALUE, read.checksum.bits to read.quota.bytes)
     }
 
     @Test
