@@ -27,7 +27,7 @@ final class Aimd {
      * @param roundTrips how many round trips the operation of that answer took
      */
     record Onset(int inFlight, double rate, long rttNs, long answerRttNs, double roundTrips) {
-        /** Whether a rising delay showed the overload before any timeout, and one round trip is all that an operation needs. */
+        /** Whether the longest delay so far was measured by an answer, not by a timeout, and an operation needs only one round trip. */
         boolean isRiseOfPlainCalls() {
             return rttNs == answerRttNs && roundTrips == 1;
         }

@@ -90,14 +90,15 @@ final class LatestAnswers {
     }
 
     private void countSteps(final long distanceNs) {
-        // A step exceeds the jitter of a long route. The round trips of one operation share it, since their delays add
-        // up.
+        // A step must exceed the jitter of a long route. It is smaller for an operation with several round trips, since
+        // their delays add up.
         final long stepNs = (long) (scale.promptNs() / roundTrips());
         if (rttNs - distanceNs <= stepNs) {
             stepCount = 0;
         } else if (rttNs > stepRttNs + stepNs) {
             stepCount++;
         } else if (rttNs > stepRttNs - stepRttNs / 3) {
+            // If a small dip lowered the step, every upswing of the jitter would count as a further one.
             return;
         }
         stepRttNs = rttNs;
