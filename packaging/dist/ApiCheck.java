@@ -15,14 +15,16 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,7 +36,7 @@ import javassist.Modifier;
 import javassist.NotFoundException;
 
 /**
- * The comparison behind packaging/dist/check-api. Arguments: the project's folder, today's jars, and then NAME=JARS for each release, oldest first.
+ * The comparison behind packaging/dist/check-api. Arguments: the project's folder, today's jars, the last release's folder, and its jars.
  * Prints every problem, and exits with 1 if there is one.
  */
 public final class ApiCheck {
@@ -42,73 +44,71 @@ public final class ApiCheck {
     /** This page explains the inside to contributors, and so promises nothing. */
     private static final Path PAGE_OF_INTERNALS = Path.of("docs", "architecture.md");
 
-    /** The classes that release 3 marked as internal by a list. They are below {@code internal} in all later ones. */
-    private static final String RELEASED_INTERNALS = "target/release/released-internals";
-
-    private static final Pattern CODE_IN_MARKDOWN = Pattern.compile("(?s)```java.*?```|`[^`\n]+`");
+    private static final Pattern CODE_IN_MARKDOWN = Pattern.compile("(?s)```(java|kotlin).*?```|`[^`\n]+`");
+    private static final Pattern TYPE_NAME = Pattern.compile("\\b[A-Z]\\w+");
     private static final Pattern CLASS_IN_SIGNATURE = Pattern.compile("L(io/quorate/[\\w/$]+)");
 
-    private final Path root;
-    private final Set<String> internal;
-    private final Set<String> conflicts;
-    private final Set<String> compared = new TreeSet<>();
-    private final Set<String> usedConflicts = new TreeSet<>();
+    /** What the changelog says of the next release. */
+    private final String changes;
+
     private final Set<String> problems = new TreeSet<>();
 
     private ApiCheck(final Path root) throws IOException {
-        this.root = root;
-        this.internal = entries(RELEASED_INTERNALS);
-        this.conflicts = entries("config/api-conflicts");
+        this.changes = Files.readString(root.resolve("CHANGELOG.md")).split("\n## ")[1];
     }
 
     public static void main(final String[] args) throws IOException {
         final ApiCheck check = new ApiCheck(Path.of(args[0]));
-        String newest = "";
-        for (final String release : Arrays.asList(args).subList(2, args.length)) {
-            final String[] nameAndJars = release.split("=", 2);
-            newest = nameAndJars[0];
-            check.compare(newest, nameAndJars[1], args[1]);
-        }
-        check.checkInternalClasses();
-        check.checkConflicts(newest);
+        check.compare(args[3], args[1], namesShownIn(Path.of(args[2])));
         check.problems.forEach(System.out::println);
         System.exit(check.problems.isEmpty() ? 0 : 1);
     }
 
-    private void compare(final String release, final String oldJars, final String newJars) {
-        compared.add(release);
+    private void compare(final String oldJars, final String newJars, final Set<String> shownNames) {
         final JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+        final Map<String, JApiClass> released = new TreeMap<>();
         for (final JApiClass type : new JarArchiveComparator(options).compare(archives(oldJars), archives(newJars))) {
             if (isInternal(type.getFullyQualifiedName())) {
                 continue;
             }
             type.getNewClass().filter(ApiCheck::isVisible).ifPresent(this::checkSignatures);
             if (type.getOldClass().filter(ApiCheck::isVisible).isPresent()) {
-                checkClass(release, type);
+                released.put(type.getFullyQualifiedName(), type);
+            }
+        }
+        // A program also uses the types that those in the docs lead to, such as the results of their methods.
+        final Deque<String> promised = released.keySet().stream()
+                .filter(name -> shownNames.contains(simpleName(name)))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        while (!promised.isEmpty()) {
+            final JApiClass type = released.remove(promised.pop());
+            if (type != null) {
+                checkClass(type);
+                visitExposedTypes(type.getOldClass().orElseThrow(), (name, where) -> promised.add(name));
             }
         }
     }
 
-    private void checkClass(final String release, final JApiClass type) {
+    private void checkClass(final JApiClass type) {
         final String name = type.getFullyQualifiedName();
-        report(release, name, "", type);
-        report(release, name, "", type.getSuperclass());
-        type.getInterfaces().forEach(implemented -> report(release, name, "", implemented));
+        report(name, "", type);
+        report(name, "", type.getSuperclass());
+        type.getInterfaces().forEach(implemented -> report(name, "", implemented));
         for (final JApiField field : type.getFields()) {
             if (isPromised(field.getOldFieldOptional())) {
-                report(release, name + "#" + field.getName(), "", field);
+                report(name + "#" + field.getName(), "", field);
             }
         }
         for (final JApiConstructor constructor : type.getConstructors()) {
             if (isPromised(constructor.getOldConstructor())) {
-                report(release, name + "#new", parameters(constructor), constructor);
+                report(name + "#new", parameters(constructor), constructor);
             }
         }
         for (final JApiMethod method : type.getMethods()) {
             if (isPromised(method.getOldMethod()) && !isInheritedNow(type, method) && !isNewProtobufField(name, method) && !isInheritedFromProtobuf(type, method)) {
-                report(release, name + "#" + method.getName(), parameters(method), method);
+                report(name + "#" + method.getName(), parameters(method), method);
             }
         }
     }
@@ -146,104 +146,80 @@ public final class ApiCheck {
         }
     }
 
-    private void report(final String release, final String member, final String parameters, final JApiCompatibility element) {
+    private void report(final String member, final String parameters, final JApiCompatibility element) {
         for (final JApiCompatibilityChange change : element.getCompatibilityChanges()) {
             // Whoever implemented the abstract method keeps overriding it.
             if ((change.isBinaryCompatible() && change.isSourceCompatible()) || change.getType() == JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT) {
                 continue;
             }
-            if (conflicts.contains(release + " " + member)) {
-                usedConflicts.add(release + " " + member);
-            } else {
-                problems.add(member + parameters + " breaks programs of " + release + " (" + change.getType()
-                        + "): keep an old form as a deprecated forward, and give a new method of an interface a default");
+            final String shortName = simpleName(member).replace('#', '.');
+            if (!changes.contains("`" + shortName + "`")) {
+                problems.add(member + parameters + " breaks programs of the last release (" + change.getType()
+                        + "): keep it, or, if users gain by the change, give the upgrade step for `" + shortName + "` in CHANGELOG.md");
             }
         }
     }
 
     private void checkSignatures(final CtClass type) {
+        visitExposedTypes(type, (name, where) -> {
+            if (isInternal(name)) {
+                problems.add(name + " is internal, but " + where + " exposes it: hide it there, or make it API");
+            }
+        });
+    }
+
+    /** Gives the visitor each type that a type's signatures name, and the place that names it. */
+    private static void visitExposedTypes(final CtClass type, final BiConsumer<String, String> visitor) {
         final List<String> supertypes = new ArrayList<>(List.of(type.getClassFile2().getInterfaces()));
         supertypes.add(type.getClassFile2().getSuperclass());
-        supertypes.forEach(supertype -> checkHidden(supertype, type.getName()));
-        checkSignature(type.getGenericSignature(), type.getName());
+        supertypes.forEach(supertype -> visitor.accept(supertype, type.getName()));
+        visitSignature(type.getGenericSignature(), type.getName(), visitor);
         final List<CtMember> members = new ArrayList<>(List.of(type.getDeclaredBehaviors()));
         members.addAll(List.of(type.getDeclaredFields()));
         for (final CtMember member : members) {
             if (isVisible(member.getModifiers())) {
                 final String where = type.getName() + "#" + member.getName();
-                checkSignature(member.getSignature(), where);
-                checkSignature(member.getGenericSignature(), where);
+                visitSignature(member.getSignature(), where, visitor);
+                visitSignature(member.getGenericSignature(), where, visitor);
                 if (member instanceof CtBehavior behavior && behavior.getMethodInfo2().getExceptionsAttribute() != null) {
                     for (final String thrown : behavior.getMethodInfo2().getExceptionsAttribute().getExceptions()) {
-                        checkHidden(thrown, where);
+                        visitor.accept(thrown, where);
                     }
                 }
             }
         }
     }
 
-    private void checkSignature(final String signature, final String where) {
+    private static void visitSignature(final String signature, final String where, final BiConsumer<String, String> visitor) {
         if (signature != null) {
-            CLASS_IN_SIGNATURE.matcher(signature).results().forEach(found -> checkHidden(found.group(1).replace('/', '.'), where));
+            CLASS_IN_SIGNATURE.matcher(signature).results().forEach(found -> visitor.accept(found.group(1).replace('/', '.'), where));
         }
     }
 
-    private void checkHidden(final String name, final String where) {
-        if (isInternal(name)) {
-            problems.add(name + " is internal, but " + where + " exposes it: hide it there, or make it API");
-        }
-    }
-
-    private void checkInternalClasses() throws IOException {
-        for (final String name : entries("config/api-changes")) {
-            problems.add("config/api-changes lists " + name + ", but must stay empty: put a new class that is no API below a package internal");
-        }
-        final Map<Path, String> code = codeForUsers();
-        for (final String name : internal) {
-            final Pattern word = Pattern.compile("\\b" + Pattern.quote(name.substring(name.lastIndexOf('.') + 1)) + "\\b");
-            code.forEach((page, text) -> {
-                if (word.matcher(text).find()) {
-                    checkHidden(name, page.toString());
-                }
-            });
-        }
-    }
-
-    /** The code in the README, the docs and the samples. Prose is left out, since classes have names such as Write and Values. */
-    private Map<Path, String> codeForUsers() throws IOException {
-        final Map<Path, String> code = new LinkedHashMap<>();
+    /** The names in the code of the README, the docs and the samples. Prose is left out, since classes have names such as Write and Values. */
+    private static Set<String> namesShownIn(final Path root) throws IOException {
+        final StringBuilder code = new StringBuilder();
         for (final String start : List.of("README.md", "docs", "samples")) {
             try (Stream<Path> files = Files.walk(root.resolve(start))) {
                 for (final Path file : files.toList()) {
                     final Path page = root.relativize(file);
                     if (page.toString().endsWith(".md") && !page.equals(PAGE_OF_INTERNALS)) {
-                        code.put(page, CODE_IN_MARKDOWN.matcher(Files.readString(file)).results().map(MatchResult::group).collect(Collectors.joining("\n")));
+                        CODE_IN_MARKDOWN.matcher(Files.readString(file)).results().forEach(found -> code.append(found.group()));
                     } else if (page.toString().endsWith(".java")) {
-                        code.put(page, Files.readString(file).lines().filter(line -> line.startsWith("import ")).collect(Collectors.joining("\n")));
+                        Files.readString(file).lines().filter(line -> line.startsWith("import ")).forEach(code::append);
                     }
                 }
             }
         }
-        return code;
+        return TYPE_NAME.matcher(code).results().map(MatchResult::group).collect(Collectors.toSet());
     }
 
-    private void checkConflicts(final String newestRelease) throws IOException {
-        final String upgrading = Files.readString(root.resolve("docs/upgrading.md"));
-        for (final String conflict : conflicts) {
-            final String member = conflict.substring(conflict.lastIndexOf('.') + 1).replace('#', '.');
-            final String listed = "config/api-conflicts lists " + conflict;
-            if (conflict.startsWith(newestRelease + " ")) {
-                problems.add(listed + ", but no newer release contradicts it: keep the old form, as a deprecated forward");
-            } else if (compared.contains(conflict.split(" ")[0]) && !usedConflicts.contains(conflict)) {
-                problems.add(listed + ", which does not break: take it off the list");
-            } else if (!upgrading.contains("`" + member + "`")) {
-                problems.add(listed + ", but docs/upgrading.md does not name `" + member + "`: say there what users must change");
-            }
-        }
+    private static String simpleName(final String name) {
+        return name.substring(name.lastIndexOf('.') + 1);
     }
 
-    private boolean isInternal(final String name) {
-        return name.contains(".internal.") || internal.contains(name.split("\\$")[0]);
+    private static boolean isInternal(final String name) {
+        return name.contains(".internal.");
     }
 
     /** A public class inside one that is not public cannot be named from outside. */
@@ -265,12 +241,5 @@ public final class ApiCheck {
 
     private static List<JApiCmpArchive> archives(final String jars) {
         return Stream.of(jars.split(File.pathSeparator)).map(jar -> new JApiCmpArchive(new File(jar), "0")).toList();
-    }
-
-    private Set<String> entries(final String file) throws IOException {
-        return Files.readAllLines(root.resolve(file)).stream()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

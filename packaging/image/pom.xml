@@ -152,7 +152,7 @@
         </property>
       </activation>
       <properties>
-        <jib.to.tags>0.9.0</jib.to.tags>
+        <jib.to.tags>0.10.0</jib.to.tags>
       </properties>
     </profile>
   </profiles>

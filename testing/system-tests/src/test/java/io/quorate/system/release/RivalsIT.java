@@ -88,7 +88,7 @@ class RivalsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {5, 6, 7, 8})
+    @ValueSource(ints = {5, 6, 7, 8, 9})
     @Tag("old-releases")
     @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
     @SuppressWarnings("unchecked") // that is what QueueRival implements
