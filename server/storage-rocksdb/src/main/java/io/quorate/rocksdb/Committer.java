@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Since nobody else writes, comparing a version and replacing it is one step without locks. RocksDB lets a batch be read only once its log is
  * synced, so a read never shows what a crash could take back. A store that loses against an earlier one of its batch is answered with the batch.
+ *
+ * <p>Replies keep the values that their stores have replaced on the heap until they are sent, and a request does not tell how large that value is.
+ * So a commit ends once it has collected enough of them, and the rest of the batch follows in the next.
  */
 final class Committer implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
@@ -34,6 +37,9 @@ final class Committer implements Runnable {
     private static final int SPINS_PER_CHECK = 256;
 
     private static final int MAX_CHECKS = 32;
+
+    /** Of the heap, for the previous values of one commit: half of what the event loops take over at a time. */
+    private static final int PREVIOUS_SHARE = 16;
 
     /** What a thread has done within its present frame. */
     private static final class Frame {
@@ -80,6 +86,12 @@ final class Committer implements Runnable {
 
     private final DeadData dead = new DeadData();
 
+    private final long maxPreviousBytes;
+    private long previousBytes;
+
+    /** How many stores at the head of the batch the present commit has decided. */
+    private int decidedCount;
+
     private final long bootCount;
     private volatile long keyCount;
     private long commits;
@@ -107,6 +119,7 @@ final class Committer implements Runnable {
         this.syncs = mode.equals(SyncMode.ALWAYS);
         this.space = space;
         this.room = new BatchRoom(space);
+        this.maxPreviousBytes = Math.min(maxBatchBytes, Runtime.getRuntime().maxMemory() / PREVIOUS_SHARE);
         this.bootCount = stored.bootCount();
         this.keyCount = stored.keyCount();
         this.damages = damages;
@@ -226,15 +239,18 @@ final class Committer implements Runnable {
                 awaitEndOfBurst();
             }
             takeBatch();
-            stalls.writes.begin();
-            try {
-                commit(committing, replies);
-            } catch (final Throwable e) {
-                // The batch may or may not be on disk, and later writes cannot be trusted either.
-                fail(e);
-                answerAll(committing, ReplicaListener.MAYBE_APPLIED, "the disk failed: " + e.getMessage());
-            } finally {
-                stalls.writes.end();
+            while (committing.count() > 0) {
+                stalls.writes.begin();
+                try {
+                    commit(committing, replies);
+                } catch (final Throwable e) {
+                    // The batch may or may not be on disk, and later writes cannot be trusted either.
+                    fail(e);
+                    answerAll(committing, ReplicaListener.MAYBE_APPLIED, "the disk failed: " + e.getMessage());
+                } finally {
+                    stalls.writes.end();
+                }
+                committing.removeAnswered();
             }
             committing.clear();
         }
@@ -283,13 +299,13 @@ final class Committer implements Runnable {
         }
     }
 
+    /** Answers the first stores of the batch, and usually all. */
     private void commit(final StoreBatch batch, final ReplyBatch replies) throws RocksDBException {
         if (isFailed()) {
             answerAll(batch, ReplicaListener.OVERLOADED, "the disk has failed");
             return;
         }
         final boolean hasSpace = room.begin();
-        final int count = batch.count();
         final long keys;
         try {
             if (!hasRaisedFormat && expectsAtomicRecords && hasSpace) {
@@ -299,7 +315,7 @@ final class Committer implements Runnable {
             keys = decideAll(batch);
         } catch (final Throwable e) {
             // Out of memory, for example. Nothing was written.
-            LOG.warn("{} stores were refused", count, e);
+            LOG.warn("{} stores were refused", batch.count(), e);
             answerAll(batch, ReplicaListener.OVERLOADED, "the stores cannot be prepared: " + e);
             return;
         }
@@ -309,7 +325,7 @@ final class Committer implements Runnable {
                 return;
             }
             keyCount = keys;
-            for (int store = 0; store < count; store++) {
+            for (int store = 0; store < decidedCount; store++) {
                 tree.toggle(batch.token(store), treeChanges[store]);
             }
             dead.commitBatch();
@@ -325,7 +341,7 @@ final class Committer implements Runnable {
         }
         replies.begin();
         try {
-            for (int store = 0; store < count; store++) {
+            for (int store = 0; store < decidedCount; store++) {
                 final NodeReply reply = batch.takeReply(store);
                 if (reply != null) {
                     reply.complete();
@@ -377,9 +393,10 @@ final class Committer implements Runnable {
         writes.clear();
         dead.beginBatch();
         cache.prefetch(batch);
-        for (int store = 0; store < batch.count(); store++) {
-            treeChanges[store] = 0;
-            keys += decide(batch, store);
+        previousBytes = 0;
+        for (decidedCount = 0; decidedCount < batch.count() && previousBytes < maxPreviousBytes; decidedCount++) {
+            treeChanges[decidedCount] = 0;
+            keys += decide(batch, decidedCount);
         }
         readAhead.endBatch();
         if (keys != before) {
@@ -513,6 +530,7 @@ final class Committer implements Runnable {
         if (held.state() == ReplicaReply.VALUE
                 && (batch.requestFlags(store) & ReplicaRequest.FLAG_WANT_PREVIOUS) != 0) {
             reply.setValue(held.bytes(), held.valueAt(), held.valueLength());
+            previousBytes += held.valueLength();
         }
         if (order <= 0 || isPurged) {
             reply.setHeld(order == 0 ? ReplicaReply.EQUAL : ReplicaReply.KEPT_NEWER, held.timestamp(), held.writerId());
@@ -578,6 +596,8 @@ final class Committer implements Runnable {
     private static void refuseAsFull(final StoreBatch batch, final int store, final String detail) {
         final NodeReply reply = batch.takeReply(store);
         if (reply != null) {
+            // Nothing bounds the previous values of failures that wait for their event loops.
+            reply.trim(0);
             reply.failAsFull(ReplicaListener.CODE_OVERLOADED, detail);
         }
     }

@@ -260,6 +260,19 @@ final class StoreBatch {
         to.put(place(places, store), records);
     }
 
+    /** Drops the stores at its head whose replies were taken. The others move up, and keep their order. */
+    void removeAnswered() {
+        int answered = 0;
+        while (answered < count && replies[answered] == null) {
+            answered++;
+        }
+        count -= answered;
+        System.arraycopy(fields, answered * FIELDS, fields, 0, count * FIELDS);
+        System.arraycopy(cacheHashes, answered, cacheHashes, 0, count);
+        System.arraycopy(replies, answered, replies, 0, count);
+        Arrays.fill(replies, count, count + answered, null);
+    }
+
     /** Drops all stores. Never throws: the committer would end, and leave all later stores without an answer. */
     void clear() {
         Arrays.fill(replies, 0, count, null);
