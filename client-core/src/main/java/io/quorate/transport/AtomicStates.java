@@ -37,6 +37,9 @@ public final class AtomicStates {
     private static final int ATTEMPT_COUNT_AT = HAS_VALUE_AT + 1 + 2 * VERSION_BYTES;
     private static final int FLOOR_AT = ATTEMPT_COUNT_AT - VERSION_BYTES;
 
+    /** Clients keep repetitions, which must not crowd out the attempts of a key with many writers. */
+    private static final int MAX_ATTEMPTS_TO_REPEAT = 32;
+
     private AtomicStates() {}
 
     /**
@@ -69,6 +72,70 @@ public final class AtomicStates {
         }
         final long read = bytes.getLong(offset + 1);
         return bytes.order().equals(ByteOrder.BIG_ENDIAN) ? read : Long.reverseBytes(read);
+    }
+
+    /**
+     * Counts how often the lineage of a value that expires repeats its latest attempt.
+     *
+     * @param bytes buffer with the value of a state; read by absolute index
+     * @param offset its start
+     * @param length its length in bytes
+     * @return 0 also for any other bytes
+     */
+    public static int repetitionCount(final ByteBuffer bytes, final int offset, final int length) {
+        final int count = attemptCountIfExpiring(bytes, offset, length);
+        int repetitions = 0;
+        while (repetitions + 1 < count && isRepetition(bytes, offset + attemptAt(count - 1 - repetitions))) {
+            repetitions++;
+        }
+        return repetitions;
+    }
+
+    private static boolean isRepetition(final ByteBuffer bytes, final int at) {
+        return bytes.getLong(at) == bytes.getLong(at - VERSION_BYTES)
+                && bytes.getLong(at + Long.BYTES) == bytes.getLong(at - Long.BYTES);
+    }
+
+    /**
+     * Copies a state, and repeats the latest attempt of its lineage. A lineage is a set, so the copy means the same to every client.
+     *
+     * @param bytes buffer with the value of a state; read by absolute index
+     * @param offset its start
+     * @param length its length in bytes
+     * @param repetitions how many to add, from 0 to 2
+     * @return an exact copy unless the state has a value that expires, and a short lineage that does not end in a repetition
+     */
+    public static byte[] copyWithRepetitions(
+            final ByteBuffer bytes, final int offset, final int length, final int repetitions) {
+        final int count = repetitions == 0 ? 0 : attemptCountIfExpiring(bytes, offset, length);
+        if (count == 0 || count > MAX_ATTEMPTS_TO_REPEAT || repetitionCount(bytes, offset, length) > 0) {
+            final byte[] same = new byte[length];
+            bytes.get(offset, same);
+            return same;
+        }
+        final byte[] state = new byte[length + repetitions * VERSION_BYTES];
+        bytes.get(offset, state, 0, attemptAt(count));
+        state[ATTEMPT_COUNT_AT] = (byte) (count + repetitions);
+        for (int i = count; i < count + repetitions; i++) {
+            System.arraycopy(state, attemptAt(count - 1), state, attemptAt(i), VERSION_BYTES);
+        }
+        bytes.get(offset + attemptAt(count), state, attemptAt(count + repetitions), length - attemptAt(count));
+        return state;
+    }
+
+    /** 0 unless the bytes are a whole state with a value that expires. */
+    private static int attemptCountIfExpiring(final ByteBuffer bytes, final int offset, final int length) {
+        final long expiresAtMs = valueExpiresAtMs(bytes, offset, length);
+        if (expiresAtMs == NO_VALUE || expiresAtMs == NEVER) {
+            return 0;
+        }
+        final int count = Byte.toUnsignedInt(bytes.get(offset + ATTEMPT_COUNT_AT));
+        return attemptAt(count) <= length ? count : 0;
+    }
+
+    /** The user's value follows the last attempt. */
+    private static int attemptAt(final int index) {
+        return ATTEMPT_COUNT_AT + 1 + index * VERSION_BYTES;
     }
 
     /**

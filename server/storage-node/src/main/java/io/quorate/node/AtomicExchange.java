@@ -9,6 +9,7 @@ import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.fields.ShareMarks;
 import io.quorate.transport.internal.fields.TurnFields;
 import io.quorate.version.Version;
 import io.quorate.version.Versions;
@@ -94,10 +95,7 @@ final class AtomicExchange implements ReplySink {
         this.isShortSet = (request.flags() & ReplicaRequest.FLAG_UNPREPARED) != 0;
         this.isTombstone = kind != ReplicaRequest.ACCEPT || (request.flags() & ReplicaRequest.FLAG_TOMBSTONE) != 0;
         this.purgeCount = floor.purgeCount(keyHash);
-        this.written = request.valueLength() == 0 ? NO_VALUE : new byte[request.valueLength()];
-        if (written.length > 0) {
-            request.bytes().get(request.valueOffset(), written);
-        }
+        this.written = request.valueLength() == 0 ? NO_VALUE : ShareMarks.copyOfState(request);
     }
 
     byte[] key() {
@@ -321,6 +319,8 @@ final class AtomicExchange implements ReplySink {
     private void takeState(final NodeReply reply) {
         if (kind == ReplicaRequest.ACCEPT) {
             replacedBaseTimestamp = hasReplacedABase(reply) ? reply.previousTimestamp() : 0;
+            // The replaced value may be large, and the next step may wait for the disk.
+            reply.trim(2 * MAX_INSPECTED_BYTES);
             // Only its version matters, so a value need not be told from a tombstone.
             answer.setPrevious(ReplicaReply.TOMBSTONE, reply.timestamp(), reply.writerId());
         } else if (reply.result() == ReplicaReply.ABSENT) {

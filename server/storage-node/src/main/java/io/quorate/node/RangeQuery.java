@@ -8,10 +8,12 @@ package io.quorate.node;
  * @param bounds the first and the last token of each range, ascending
  * @param partBits for digests: each range is cut into parts wherever a token is a multiple of two to this power
  * @param byTree for digests: whether the peer may use its {@link HashTree}, and refuses the call if it has none
+ * @param fullShares for records: the request flags of the writers, such as caches, for whose new keys the caller has no space. The peer may
+ *     leave those out
  * @since 0.9.0
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record RangeQuery(long[] bounds, int partBits, boolean byTree) {
+public record RangeQuery(long[] bounds, int partBits, boolean byTree, int fullShares) {
     /** Checks that the ranges ascend and do not overlap. */
     public RangeQuery {
         if (bounds.length == 0 || bounds.length % 2 != 0 || partBits < 0 || partBits >= Long.SIZE) {

@@ -17,6 +17,7 @@ import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.ring.ServedRing;
 import io.quorate.node.internal.ring.TokenRanges;
+import io.quorate.node.internal.store.FullShares;
 import io.quorate.node.internal.store.KeyDensity;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PageReader;
@@ -185,7 +186,12 @@ public final class PeerRequestHandler {
         }
         if (request instanceof PeerRequest.NewerRecords newer) {
             final PageReader.Page page = new VersionPages(store, densityIn(served))
-                    .readNewer(TokenRanges.of(newer.ranges()), newer.span(), newer.held(), newer.limitCount());
+                    .readNewer(
+                            TokenRanges.of(newer.ranges()),
+                            newer.span(),
+                            newer.held(),
+                            new FullShares(newer.ranges().fullShares()),
+                            newer.limitCount());
             return new Result(true, page, 0);
         }
         if (request instanceof PeerRequest.PurgeAtomic purge) {

@@ -4,6 +4,7 @@ import io.quorate.node.NodeReply;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
+import io.quorate.node.internal.store.FullShares;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.ring.AtomicNames;
 import io.quorate.transport.ReplicaListener;
@@ -31,12 +32,20 @@ public final class RepairTally {
     public RepairTally(final LocalStore store) {
         this.store = store;
         this.beganMs = store.wallMs();
+        noReply.setHeld(ReplicaReply.KEPT_NEWER, 0, 0);
     }
 
-    /** Stores a pulled record, and counts it if the store had missed it. A repair can wait, and would take the reserve for good. */
+    /**
+     * Stores a pulled record, and counts it if the store had missed it. A repair can wait, and would take the reserve for good. A record that is
+     * {@linkplain FullShares left out} counts as one that has changed nothing, so that the comparison goes on to the other keys.
+     */
     void store(final PeerEntry entry, final ReplySink sink) {
         try {
-            put(entry, sink);
+            if (FullShares.of(store.engine()).leavesOut(entry, store)) {
+                sink.onReply(noReply);
+            } else {
+                put(entry, sink);
+            }
         } catch (final OutOfMemoryError e) {
             // The page must end, since tombstones wait for it.
             sink.onFailure(noReply, ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, null);

@@ -8,6 +8,7 @@ import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.ring.TokenRanges;
+import io.quorate.node.internal.store.FullShares;
 import io.quorate.node.internal.store.InFlight;
 import io.quorate.node.internal.store.KeyDensity;
 import io.quorate.node.internal.store.LocalStore;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * still differ, it lists its own versions, and the peer answers with its newer records.
  *
  * <p><b>Why nothing is missed.</b> Every token is either in a part whose digests were equal, or in a page that was stored whole. The peer has
- * read both after the comparison began, and the versions of a key only rise.
+ * read both after the comparison began, and the versions of a key only rise. Only what {@link FullShares} names is left out.
  *
  * <p><b>An older peer</b> takes these calls for others, and a peer can be downgraded between two calls. So only an answer that is marked as
  * understood counts. After any other, an {@link OlderPeerPull} starts over.
@@ -295,7 +296,11 @@ public final class ReplicaComparison {
             return;
         }
         final PeerRequest request = new PeerRequest.NewerRecords(
-                plan.epoch(), asked.ranges().toQuery(0, false), span, own.entries(), VersionPages.PAGE_KEYS);
+                plan.epoch(),
+                asked.ranges().toQueryForRecords(FullShares.of(store.engine()).flags()),
+                span,
+                own.entries(),
+                VersionPages.PAGE_KEYS);
         final InFlight.Group inFlight = store.pulls().pages().enter();
         call(
                 request,

@@ -111,7 +111,11 @@ public final class TokenRanges {
     }
 
     public RangeQuery toQuery(final int partBits, final boolean byTree) {
-        return new RangeQuery(bounds, partBits, byTree);
+        return new RangeQuery(bounds, partBits, byTree, 0);
+    }
+
+    public RangeQuery toQueryForRecords(final int fullShares) {
+        return new RangeQuery(bounds, 0, false, fullShares);
     }
 
     public long byteCount() {

@@ -51,20 +51,23 @@ public final class VersionPages {
         }
     }
 
-    /** The first records within the ranges and the span that the caller has not listed, or has listed with a lower version. */
+    /** The first records within the ranges and the span that the caller has not listed, or has listed with a lower version, and has space for. */
     public Page readNewer(
-            final TokenRanges ranges, final Range span, final List<PeerEntry> listed, final int limitCount) {
+            final TokenRanges ranges,
+            final Range span,
+            final List<PeerEntry> listed,
+            final FullShares full,
+            final int limitCount) {
         final Map<ByteBuffer, PeerEntry> theirs = new LinkedHashMap<>(2 * listed.size());
         listed.forEach(entry -> theirs.put(ByteBuffer.wrap(entry.key()), entry));
         final Filling page = new Filling(limitCount);
         try {
-            final byte[] next = RangesScan.run(
-                    store,
-                    density,
-                    ranges,
-                    span,
-                    (token, key, own) -> !isNewer(own.timestamp(), own.writerId(), theirs.get(ByteBuffer.wrap(key)))
-                            || page.tryAdd(key, own, true));
+            final byte[] next = RangesScan.run(store, density, ranges, span, (token, key, own) -> {
+                final PeerEntry held = theirs.get(ByteBuffer.wrap(key));
+                return !isNewer(own.timestamp(), own.writerId(), held)
+                        || full.spares(key, own, held)
+                        || page.tryAdd(key, own, true);
+            });
             return new Page(page.entries, next, false);
         } catch (final IllegalStateException damagedOrClosed) {
             // A plain page finds the end of the damage, which may also lie between two ranges.

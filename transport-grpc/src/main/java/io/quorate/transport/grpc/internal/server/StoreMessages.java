@@ -119,8 +119,10 @@ public final class StoreMessages {
         }
         final RangeQuery ranges = call.ranges();
         if (ranges != null) {
-            final io.quorate.proto.v1.RangeQuery.Builder query =
-                    out.getRangesBuilder().setPartBits(ranges.partBits()).setByTree(ranges.byTree());
+            final io.quorate.proto.v1.RangeQuery.Builder query = out.getRangesBuilder()
+                    .setPartBits(ranges.partBits())
+                    .setByTree(ranges.byTree())
+                    .setFullShares(ranges.fullShares());
             Arrays.stream(ranges.bounds()).forEach(query::addBounds);
         }
         return out.build();
@@ -161,7 +163,7 @@ public final class StoreMessages {
     private static RangeQuery of(final io.quorate.proto.v1.RangeQuery query) {
         final long[] bounds = new long[query.getBoundsCount()];
         Arrays.setAll(bounds, query::getBounds);
-        return new RangeQuery(bounds, query.getPartBits(), query.getByTree());
+        return new RangeQuery(bounds, query.getPartBits(), query.getByTree(), query.getFullShares());
     }
 
     private static long[] of(final PartDigests told) {
