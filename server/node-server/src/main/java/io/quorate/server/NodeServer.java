@@ -9,6 +9,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.StoreSync;
+import io.quorate.node.SyncOptions;
 import io.quorate.ring.HostPort;
 import io.quorate.ringsource.RingFollower;
 import io.quorate.ringsource.RingSource;
@@ -57,6 +58,8 @@ public final class NodeServer implements AutoCloseable {
     private final NodeSettings settings;
     private final SystemEnv env = new SystemEnv("quorate-node-timer");
     private final SystemEnv watchTimer = new SystemEnv("quorate-node-watch");
+    /** A thread of its own, since the watch must go on while the disk hangs. */
+    private final SystemEnv scrubTimer = new SystemEnv("quorate-node-scrub");
 
     // Set in this order while the node starts, and before any other thread sees it.
     private @Nullable RingSource source;
@@ -165,6 +168,7 @@ public final class NodeServer implements AutoCloseable {
             follower.follow(node);
         }
         watch(node, sync);
+        scrub(node);
         serveMetrics(node, server);
     }
 
@@ -181,6 +185,15 @@ public final class NodeServer implements AutoCloseable {
             }
         });
         watchTimer.wakeAt(watchTimer.nowNs());
+    }
+
+    private void scrub(final StorageNode scrubbed) {
+        final long everyNs = settings.syncOptions().repairEveryNs();
+        if (settings.data() != null && everyNs != SyncOptions.NEVER) {
+            final StoreScrub scrub = new StoreScrub(scrubbed, scrubTimer, everyNs);
+            scrubTimer.start(() -> scrubTimer.wakeAt(scrub.step()));
+            scrubTimer.wakeAt(scrubTimer.nowNs());
+        }
     }
 
     private NodeConfig joinRing(final NodeConfig own) throws NodeStartException, InterruptedException {
@@ -305,6 +318,7 @@ public final class NodeServer implements AutoCloseable {
         close(server, GrpcNodeServer::close);
         close(metrics, MetricsEndpoint.Running::close);
         watchTimer.close();
+        scrubTimer.close();
         close(follower, RingFollower::close);
         close(source, RingSource::close);
         close(sync, StoreSync::close);
