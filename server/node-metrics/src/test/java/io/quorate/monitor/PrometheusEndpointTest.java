@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.FileBudget;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.MetricsEndpoint;
 import io.quorate.node.NodeConfig;
@@ -12,19 +13,23 @@ import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
+import io.quorate.ring.HostPort;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaRequest;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PrometheusEndpointTest {
@@ -80,6 +85,24 @@ class PrometheusEndpointTest {
         assertSample(text, "quorate_node_keys{node=\"a:1\"} 1.0");
         assertSample(text, "quorate_node_told_total{node=\"a:1\"} 7.0");
         assertSample(text, "quorate_node_ready{node=\"a:1\"} 1.0");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldCloseAConnectionWhenTheOthersHaveUsedUpTheirFiles() throws Exception {
+        final HostPort address = HostPort.parse(running.address());
+        final List<Socket> held = new ArrayList<>();
+        try {
+            for (int i = 0; i < FileBudget.ofThisProcess().metricsConnections(); i++) {
+                held.add(new Socket(address.host(), address.port()));
+            }
+
+            assertThrows(IOException.class, () -> get("/livez"));
+        } finally {
+            for (final Socket socket : held) {
+                socket.close();
+            }
+        }
     }
 
     @Test

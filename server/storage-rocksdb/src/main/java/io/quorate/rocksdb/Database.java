@@ -1,5 +1,6 @@
 package io.quorate.rocksdb;
 
+import io.quorate.node.FileBudget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -31,7 +32,6 @@ final class Database implements AutoCloseable {
 
     private static final int COPY_TRIES = 5;
 
-    private static final int OPEN_FILES = 512;
     private static final int BLOOM_BITS = 10;
     private static final int LOG_FILES = 3;
     private static final long LOG_FILE_BYTES = 1 << 20;
@@ -152,7 +152,7 @@ final class Database implements AutoCloseable {
                 .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
                 .setTableFormatConfig(table)
                 .setCompressionType(COMPRESSION)
-                .setMaxOpenFiles(OPEN_FILES)
+                .setMaxOpenFiles(FileBudget.ofThisProcess().tableFiles())
                 .setMaxBackgroundJobs(2)
                 .setBytesPerSync(BYTES_PER_SYNC)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)

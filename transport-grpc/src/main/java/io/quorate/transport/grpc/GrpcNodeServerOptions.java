@@ -1,6 +1,7 @@
 package io.quorate.transport.grpc;
 
-import io.quorate.serving.internal.limits.DefaultConnections;
+import io.quorate.node.FileBudget;
+import io.quorate.serving.internal.limits.ConnectionBudget;
 import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.grpc.internal.server.ListenAddress;
 import io.quorate.validation.OptionChecks;
@@ -111,7 +112,8 @@ public final class GrpcNodeServerOptions {
      * The limit of open connections. A further one takes the place of an optional connection of a direct client, or is
      * closed at once.
      *
-     * @return count, default 8,192; on Linux at most half the limit of open files, but at least 1,024
+     * @return count, default 8,192; on Linux at most half the limit of open files. A server takes fewer if its store
+     *     would otherwise lack file descriptors
      */
     public int maxConnections() {
         return maxConnections;
@@ -244,7 +246,7 @@ public final class GrpcNodeServerOptions {
         private @Nullable Path access;
         private String listen = "127.0.0.1:0";
         private boolean allowNonLoopback;
-        private int maxConnections = DefaultConnections.ofThisProcess();
+        private int maxConnections = ConnectionBudget.defaultMax(FileBudget.ofThisProcess());
         private int maxConnectionsPerClient = maxConnections / 2;
         private long maxMessageBytesInFlight =
                 Math.max(64L << 20, Runtime.getRuntime().maxMemory() / 4);

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.internal.EngineConfig;
+import io.quorate.node.FileBudget;
 import io.quorate.ring.HostPort;
-import io.quorate.serving.internal.limits.DefaultConnections;
+import io.quorate.serving.internal.limits.ConnectionBudget;
 import io.quorate.transport.grpc.internal.server.ListenAddress;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -45,7 +46,7 @@ class OptionsTest {
         final GrpcNodeServerOptions server = GrpcNodeServerOptions.builder().build();
         assertEquals("127.0.0.1:0", server.listen());
         assertFalse(server.allowNonLoopback());
-        assertEquals(DefaultConnections.ofThisProcess(), server.maxConnections());
+        assertEquals(ConnectionBudget.defaultMax(FileBudget.ofThisProcess()), server.maxConnections());
         assertEquals(server.maxConnections() / 2, server.maxConnectionsPerClient());
         assertEquals(1_024, server.maxConcurrentCallsPerConnection());
         assertEquals(16_384, server.maxRequestsPerClient());

@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionCounts {
 
-    /** So many evicted connections may finish their requests at a time, beyond the limits. */
-    private static final int MAX_LEAVING = 256;
-
     /** Ends an optional connection. Called under the lock, on any thread, so it must only hand the work over. */
     public interface Eviction {
         void evict(boolean mayFinish);
@@ -29,6 +26,7 @@ public final class ConnectionCounts {
 
     private final int max;
     private final int maxPerClient;
+    private final int maxLeaving;
     private final AddressLimits addresses;
     private final Map<String, Integer> principals = new HashMap<>();
     private final Set<Place> optional = new LinkedHashSet<>();
@@ -36,9 +34,10 @@ public final class ConnectionCounts {
     private int leaving;
     private long refused;
 
-    public ConnectionCounts(final int max, final int maxPerClient, final AddressLimits addresses) {
-        this.max = max;
-        this.maxPerClient = maxPerClient;
+    public ConnectionCounts(final ConnectionBudget budget, final AddressLimits addresses) {
+        this.max = budget.max();
+        this.maxPerClient = budget.maxPerClient();
+        this.maxLeaving = budget.maxLeaving();
         this.addresses = addresses;
     }
 
@@ -108,7 +107,7 @@ public final class ConnectionCounts {
         }
         release(victim);
         leaving++;
-        Objects.requireNonNull(victim.eviction).evict(leaving <= MAX_LEAVING);
+        Objects.requireNonNull(victim.eviction).evict(leaving <= maxLeaving);
         return true;
     }
 

@@ -15,7 +15,8 @@ class ConnectionCountsTest {
 
     @Test
     void shouldEvictAConnectionOfThePrincipalWhenThatIsAtItsLimit() {
-        final ConnectionCounts counts = new ConnectionCounts(10, 1, new AddressLimits(1, () -> 0));
+        final ConnectionCounts counts =
+                new ConnectionCounts(new ConnectionBudget(10, 1), new AddressLimits(1, () -> 0));
         int host = 0;
         for (final String principal : List.of("other", "app")) {
             final ConnectionCounts.Place place = counts.open(address(++host));
@@ -31,20 +32,12 @@ class ConnectionCountsTest {
 
     @Test
     void shouldKeepAConnectionWhenItHasBecomeNeeded() {
-        final ConnectionCounts counts = new ConnectionCounts(1, 1, new AddressLimits(1, () -> 0));
+        final ConnectionCounts counts = new ConnectionCounts(new ConnectionBudget(1, 1), new AddressLimits(1, () -> 0));
         final ConnectionCounts.Place place = counts.open(address(1));
         counts.markOptional(place, mayFinish -> evicted.add("it"));
         counts.markNeeded(place);
 
         assertNull(counts.open(address(2)));
-    }
-
-    @Test
-    void shouldLeaveHalfOfTheFilesToTheStoreWhenThereAreFew() {
-        assertEquals(2_048, DefaultConnections.of("Max open files    4096    4096    files"));
-        assertEquals(1_024, DefaultConnections.of("Max open files    1024    1024    files"));
-        assertEquals(8_192, DefaultConnections.of("Max open files    1048576    1048576    files"));
-        assertEquals(8_192, DefaultConnections.of("Max open files    unlimited    unlimited    files"));
     }
 
     private static InetSocketAddress address(final int host) {

@@ -20,8 +20,8 @@ final class LimitOptions {
     @Option(
             names = "--max-connections",
             paramLabel = "COUNT",
-            description = "Most open connections (default: 8192, or half the limit of open files if that is less,"
-                    + " but at least 1024).")
+            description = "Most open connections (default: 8192, or half the limit of open files if that is less)."
+                    + " A node takes fewer if its store would otherwise lack files.")
     private @Nullable Integer maxConnections;
 
     @Option(

@@ -28,8 +28,6 @@ public final class ConnectionGate extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionGate.class);
 
-    private static final int MAX_HELD = 64;
-
     private final List<Channel> held = new ArrayList<>();
     private final Set<Channel> waiting = new HashSet<>();
     private final ConnectionLimit limit;
@@ -84,7 +82,7 @@ public final class ConnectionGate extends ChannelInboundHandlerAdapter {
     /** A blocked address would reconnect as soon as its connection is closed. So its connection stays open for a while, and is never read. */
     @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
     private void refuse(final ChannelHandlerContext context, final Channel connection) {
-        if (held.size() < MAX_HELD && limit.isBlocked(connection)) {
+        if (held.size() < limit.maxHeld() && limit.isBlocked(connection)) {
             if (held.isEmpty()) {
                 context.executor().schedule(this::closeHeld, RETRY_MS, TimeUnit.MILLISECONDS);
             }

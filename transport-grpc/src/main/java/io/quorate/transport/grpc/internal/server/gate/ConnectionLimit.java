@@ -4,19 +4,25 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.util.AttributeKey;
+import io.quorate.node.FileBudget;
 import io.quorate.serving.internal.access.PeerIdentity;
 import io.quorate.serving.internal.limits.AddressLimits;
+import io.quorate.serving.internal.limits.ConnectionBudget;
 import io.quorate.serving.internal.limits.ConnectionCounts;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
 import java.net.SocketAddress;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Applies the limits on connections to the channels of gRPC's Netty. Thread-safe. */
 public final class ConnectionLimit {
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
     private static final int SPARE_FRAMES = 100;
     private static final AttributeKey<Boolean> DELAYED = AttributeKey.valueOf(ConnectionLimit.class, "delayed");
     private static final AttributeKey<ConnectionCounts.Place> PLACE =
             AttributeKey.valueOf(ConnectionLimit.class, "place");
 
+    private final ConnectionBudget budget;
     private final ConnectionCounts counts;
     private final int freeFrames;
     private final AddressLimits addresses;
@@ -24,11 +30,32 @@ public final class ConnectionLimit {
 
     /** With TLS, a connection that ends without a completed handshake counts as a failed login of its address. */
     public ConnectionLimit(final GrpcNodeServerOptions options, final AddressLimits addresses) {
-        this.counts = new ConnectionCounts(options.maxConnections(), options.maxConnectionsPerClient(), addresses);
+        this.budget = budgetOf(options);
+        this.counts = new ConnectionCounts(budget, addresses);
         // A client may cancel all its calls before any of their data has left.
         this.freeFrames = options.maxConcurrentCallsPerConnection() + SPARE_FRAMES;
         this.addresses = addresses;
         this.tls = options.tls() != null;
+    }
+
+    private static ConnectionBudget budgetOf(final GrpcNodeServerOptions options) {
+        final FileBudget files = FileBudget.ofThisProcess();
+        final ConnectionBudget fitting = new ConnectionBudget(
+                        options.maxConnections(), options.maxConnectionsPerClient())
+                .within(files, options.eventLoopThreads());
+        if (fitting.max() < options.maxConnections()) {
+            LOG.warn(
+                    "the node takes at most {} connections, not {}, since it may open only {} files and its store needs"
+                            + " some: raise 'ulimit -n' for more",
+                    fitting.max(),
+                    options.maxConnections(),
+                    files.limit());
+        }
+        return fitting;
+    }
+
+    int maxHeld() {
+        return budget.maxHeld();
     }
 
     /** Admits a connection and counts it until it closes; false, without counting it, if there are too many. */
