@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,15 +41,26 @@ public final class TestNodes implements AutoCloseable {
 
     /** A node for each placement. */
     public static TestNodes start(final List<RingConfig> placements) throws IOException {
-        return start(placements, engine -> engine);
+        return start(placements, engine -> engine, (number, config) -> config);
+    }
+
+    /** A node for each limit on values. */
+    public static TestNodes withMaxValueBytes(final int... limits) throws IOException {
+        return start(
+                Collections.nCopies(limits.length, RingConfig.DEFAULT),
+                engine -> engine,
+                (number, config) -> config.withLimits(config.maxKeyBytes(), limits[number]));
     }
 
     /** Nodes whose storage is not what it should be. */
     public static TestNodes faulty(final int count, final UnaryOperator<StorageEngine> fault) throws IOException {
-        return start(Collections.nCopies(count, RingConfig.DEFAULT), fault);
+        return start(Collections.nCopies(count, RingConfig.DEFAULT), fault, (number, config) -> config);
     }
 
-    private static TestNodes start(final List<RingConfig> placements, final UnaryOperator<StorageEngine> fault)
+    private static TestNodes start(
+            final List<RingConfig> placements,
+            final UnaryOperator<StorageEngine> fault,
+            final BiFunction<Integer, NodeConfig, NodeConfig> change)
             throws IOException {
         final TestNodes started = new TestNodes();
         Ports.take(placements.size()).forEach(port -> started.addresses.add("127.0.0.1:" + port));
@@ -58,7 +70,7 @@ public final class TestNodes implements AutoCloseable {
             final String address = started.addresses.get(i);
             final SystemEnv env = new SystemEnv("test-node");
             final NodeConfig config = NodeConfig.of(address, members).withPlacement(placements.get(i), false);
-            final StorageNode node = new StorageNode(config, fault.apply(new MemoryEngine(env)), env);
+            final StorageNode node = new StorageNode(change.apply(i, config), fault.apply(new MemoryEngine(env)), env);
             started.nodes.add(node);
             started.servers.add(GrpcNodeServer.start(
                     node, GrpcNodeServerOptions.builder().listen(address).build()));
@@ -110,6 +122,10 @@ public final class TestNodes implements AutoCloseable {
             }
         });
         assertTrue(done.get(), "node " + number + " did not take it");
+    }
+
+    public void refuseAtomicKeys(final int number) {
+        nodes.get(number).refuseAtomicKeys("it does not sync");
     }
 
     public void stop(final int number) {

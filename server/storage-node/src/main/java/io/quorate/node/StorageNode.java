@@ -267,6 +267,11 @@ public final class StorageNode implements AutoCloseable {
         whyNoAtomicKeys = Objects.requireNonNull(reason, "reason");
     }
 
+    /** {@return whether {@link #refuseAtomicKeys} was called} */
+    public boolean refusesAtomicKeys() {
+        return whyNoAtomicKeys != null;
+    }
+
     /**
      * Makes clients prepare every {@code set}. Call it on all nodes before one of release 5 or earlier joins them: that could
      * let a client overwrite a set that it has not seen.

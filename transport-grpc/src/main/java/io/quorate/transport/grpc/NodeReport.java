@@ -30,27 +30,28 @@ import org.jspecify.annotations.Nullable;
  * @param maxBehindMs how far a write's version may be behind its clock; {@link Long#MAX_VALUE} if it does not tell
  * @param condition whether its store is stalled or damaged; null if it does not tell, as before 0.9.0
  * @param repairAge how long ago it was last known to have every write; null if it does not tell, as before 0.9.0
+ * @param limits which writes it takes; null if it does not tell, as up to 0.9.0
  */
 public record NodeReport(
         NodeCommits.Build build,
         long floorLeadMs,
         long maxBehindMs,
         @Nullable StoreCondition condition,
-        @Nullable RepairAge repairAge) {
+        @Nullable RepairAge repairAge,
+        @Nullable Limits limits) {
 
     /** Of a node that does not answer. */
-    public static final NodeReport UNKNOWN = new NodeReport(NodeCommits.Build.UNKNOWN, 0, Long.MAX_VALUE);
+    public static final NodeReport UNKNOWN =
+            new NodeReport(NodeCommits.Build.UNKNOWN, 0, Long.MAX_VALUE, null, null, null);
 
     /**
-     * Creates the report of a node that does not tell its condition.
+     * Which writes a node takes.
      *
-     * @param build as in the canonical constructor
-     * @param floorLeadMs as in the canonical constructor
-     * @param maxBehindMs as in the canonical constructor
+     * @param maxKeyBytes the longest key
+     * @param maxValueBytes the longest value
+     * @param refusesAtomicKeys whether its own settings rule atomic keys out
      */
-    public NodeReport(final NodeCommits.Build build, final long floorLeadMs, final long maxBehindMs) {
-        this(build, floorLeadMs, maxBehindMs, null, null);
-    }
+    public record Limits(int maxKeyBytes, int maxValueBytes, boolean refusesAtomicKeys) {}
 
     /**
      * Asks all nodes at once, and blocks.
@@ -96,7 +97,13 @@ public record NodeReport(
                     told.getFloorLeadMs(),
                     told.getMaxBehindMs() == 0 ? Long.MAX_VALUE : told.getMaxBehindMs(),
                     ConditionMessages.in(told),
-                    ConditionMessages.repairAgeIn(told));
+                    ConditionMessages.repairAgeIn(told),
+                    told.hasLimits()
+                            ? new Limits(
+                                    told.getLimits().getMaxKeyBytes(),
+                                    told.getLimits().getMaxValueBytes(),
+                                    told.getLimits().getRefusesAtomicKeys())
+                            : null);
         } catch (final ExecutionException e) {
             return UNKNOWN;
         }

@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +28,15 @@ import org.jspecify.annotations.Nullable;
  * @param nodes sorted by name
  * @param reports by name; none for Redis servers
  * @param redisSpace by name; Redis servers do not tell it with their ring
+ * @param isRedis whether the members are Redis servers
  */
-record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<String, NodeSpace> redisSpace) {
+record MemberView(
+        List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<String, NodeSpace> redisSpace, boolean isRedis) {
 
     static MemberView of(final QuorateClient client, final ConnectionOptions reach) throws InterruptedException {
         final List<NodeStatus> nodes = NodeStatuses.sorted(withoutDeadTunnels(client));
         if (reach.transportKind() == TransportKind.REDIS) {
-            return new MemberView(nodes, Map.of(), reach.redisServers().usage(NodeStatuses.reachable(nodes)));
+            return new MemberView(nodes, Map.of(), reach.redisServers().usage(NodeStatuses.reachable(nodes)), true);
         }
         try (GrpcTransport transport = reach.grpcTransport()) {
             final List<NodeDescriptor> asked = NodeStatuses.reachable(nodes);
@@ -46,7 +47,7 @@ record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<S
                     .filter(node -> NodeReport.UNKNOWN.equals(reports.get(node.name())))
                     .toList();
             reports.putAll(NodeReport.ask(transport, silent, reach.dialTimeout()));
-            return new MemberView(nodes, reports, Map.of());
+            return new MemberView(nodes, reports, Map.of(), false);
         }
     }
 
@@ -97,6 +98,11 @@ record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<S
         return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).repairAge();
     }
 
+    /** Null if the member does not tell. */
+    NodeReport.@Nullable Limits limitsOf(final NodeStatus node) {
+        return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).limits();
+    }
+
     /** A member that does not tell has no known fault. */
     StoreCondition knownFaultsOf(final NodeStatus node) {
         return Objects.requireNonNullElse(conditionOf(node), StoreCondition.SOUND);
@@ -112,48 +118,6 @@ record MemberView(List<NodeStatus> nodes, Map<String, NodeReport> reports, Map<S
                 .filter(node -> knownFaultsOf(node).isStalled())
                 .map(NodeStatus::name)
                 .toList();
-    }
-
-    StopVerdict stopVerdictOf(final QuorateClient client) {
-        final RingSnapshot ring = TargetCluster.of(client).ring();
-        if (IntStream.range(0, ring.tokenCount()).anyMatch(slot -> ring.formerReplicas(slot) != 0)) {
-            return StopVerdict.never("the members are changing");
-        }
-        if (!NodeStatuses.isRingHealthy(client)) {
-            return StopVerdict.never("the ring has a problem");
-        }
-        final Map<String, String> faults = new LinkedHashMap<>();
-        for (final NodeStatus node : nodes) {
-            final String fault = ring.indexOf(node.name()) < 0 ? null : faultOf(node);
-            if (fault != null) {
-                faults.put(node.name(), fault);
-            }
-        }
-        return StopVerdict.of(ring, faults);
-    }
-
-    /** Why a quorum cannot count on a member for all keys and calls; null if it can. */
-    private @Nullable String faultOf(final NodeStatus node) {
-        if (!node.connected() || node.lastProblem() != null) {
-            return "is absent";
-        }
-        if (knownFaultsOf(node).isStalled()) {
-            return "is stalled";
-        }
-        if (node.noVote() != null) {
-            return "has no vote";
-        }
-        if (NodeReport.UNKNOWN.equals(reports.get(node.name()))) {
-            return "does not tell its condition";
-        }
-        if (knownFaultsOf(node).isDamaged()) {
-            return "is damaged";
-        }
-        if (clocks().problemOf(node) != null) {
-            return "refuses writes because of a clock";
-        }
-        final NodeSpace space = spaceOf(node);
-        return space != null && space.isFull() ? "is full" : null;
     }
 
     ClockCheck clocks() {

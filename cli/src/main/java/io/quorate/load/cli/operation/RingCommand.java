@@ -185,7 +185,7 @@ public final class RingCommand implements Callable<Integer> {
                     .forEach(node -> out.println("repair   " + node.name() + "  " + textOf(members.repairAgeOf(node))));
         }
         printConditions(out, members);
-        out.println("stop     " + members.stopVerdictOf(client).text());
+        out.println("stop     " + StopCheck.verdictOf(client, members).text());
         // The manual tells operators to look for the zones in the last line.
         printZones(out, members, TargetCluster.of(client).ring());
         members.leftOutOf(client)

@@ -16,6 +16,7 @@ import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.StoreCondition;
 import io.quorate.transport.grpc.NodeCommits.Build;
+import io.quorate.transport.grpc.NodeReport.Limits;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ final class RingJson {
         ring.addProperty("warning", health.warning());
         final JsonArray members = new JsonArray();
         final RingSnapshot placement = TargetCluster.of(client).ring();
-        final StopVerdict stop = view.stopVerdictOf(client);
+        final StopVerdict stop = StopCheck.verdictOf(client, view);
         view.nodes().forEach(node -> members.add(memberOf(node, view, placement, stop)));
         ring.add("members", members);
         final JsonArray unreached = new JsonArray();
@@ -42,6 +43,9 @@ final class RingJson {
         ring.addProperty("survivesZoneLoss", tolerance.hasZones() ? tolerance.survivesAZone() : null);
         ring.addProperty("mayStopNode", stop.allowsAny());
         ring.addProperty("stopBlockedBy", stop.reason());
+        final JsonArray unknown = new JsonArray();
+        stop.unknown().forEach(unknown::add);
+        ring.add("stopUnknown", unknown);
         if (key != null) {
             final Explanation placed = client.explain(key);
             final JsonArray replicas = new JsonArray();
@@ -85,6 +89,9 @@ final class RingJson {
         member.addProperty(
                 "repairAgeMs", repair == null || repair.ageMs() == RepairAge.UNKNOWN ? null : repair.ageMs());
         member.addProperty("behind", repair == null ? null : repair.isBehind());
+        final Limits limits = view.limitsOf(node);
+        member.addProperty("maxKeyBytes", limits == null ? null : limits.maxKeyBytes());
+        member.addProperty("maxValueBytes", limits == null ? null : limits.maxValueBytes());
         return member;
     }
 

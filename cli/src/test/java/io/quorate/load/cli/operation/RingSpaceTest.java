@@ -67,7 +67,7 @@ class RingSpaceTest {
 
         SpaceLines.print(
                 new PrintWriter(out),
-                new MemberView(List.of(status("a:1", space), status("b:1", null)), Map.of(), Map.of()));
+                new MemberView(List.of(status("a:1", space), status("b:1", null)), Map.of(), Map.of(), false));
 
         assertEquals(
                 List.of(

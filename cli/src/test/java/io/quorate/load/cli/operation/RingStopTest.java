@@ -91,6 +91,33 @@ final class RingStopTest {
     }
 
     @Test
+    void shouldLetOnlyThemStopWhenMembersHaveLowerLimits() throws IOException {
+        try (TestNodes nodes = TestNodes.withMaxValueBytes(4_000, 4_000, 1_000)) {
+            final String lower = nodes.address(2);
+
+            ring(nodes, "--wait-healthy=60s")
+                    .expect(
+                            0,
+                            "\nstop     no: .*since " + lower
+                                    + " has --max-value-bytes 1000 instead of 4000; you may stop only " + lower + "\n");
+            ring(nodes, "--json").expect(0, "\"maxValueBytes\":1000.*\"mayStopNode\":false");
+
+            nodes.refuseAtomicKeys(0);
+
+            ring(nodes, "key").expect(0, nodes.address(0) + " takes no atomic keys.*you may stop only \\S+ or \\S+\n");
+        }
+    }
+
+    @Test
+    void shouldSayYesWhenAllMembersHaveTheSameLowLimits() throws IOException {
+        try (TestNodes nodes = TestNodes.withMaxValueBytes(1_000, 1_000, 1_000)) {
+            IntStream.range(0, 3).forEach(nodes::refuseAtomicKeys);
+
+            ring(nodes, "--wait-healthy=60s").expect(0, "\nstop     yes: [^;]*\n");
+        }
+    }
+
+    @Test
     void shouldAllowASecondStopWhenKeysHaveFiveReplicas() {
         assertTrue(StopVerdict.of(ringOf(5, 5), Map.of("n:1", "is absent")).allowsAny());
         assertFalse(StopVerdict.of(ringOf(5, 3), Map.of("n:1", "is absent")).allowsAny());

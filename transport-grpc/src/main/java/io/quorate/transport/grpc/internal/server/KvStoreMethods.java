@@ -17,6 +17,7 @@ import io.quorate.proto.kvstore.PutResponse;
 import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.proto.kvstore.StoreResult;
+import io.quorate.proto.v1.NodeLimits;
 import io.quorate.proto.v1.Ring;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeSpace;
@@ -195,6 +196,10 @@ public final class KvStoreMethods {
                     .setMaxBehindMs(storage.maxBehindMs())
                     .setCondition(ConditionMessages.of(storage.condition()))
                     .setRepairAge(ConditionMessages.of(storage.repairAge()))
+                    .setLimits(NodeLimits.newBuilder()
+                            .setMaxKeyBytes(storage.config().maxKeyBytes())
+                            .setMaxValueBytes(storage.config().maxValueBytes())
+                            .setRefusesAtomicKeys(storage.refusesAtomicKeys()))
                     .setCapabilities(Capabilities.QUORATE_NODE);
             for (final RingMember member : state.members()) {
                 out.putNodes(member.node().name(), member.active());
