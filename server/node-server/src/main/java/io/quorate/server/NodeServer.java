@@ -181,7 +181,8 @@ public final class NodeServer implements AutoCloseable {
             space.check(watched.space(), watchTimer.nowNs());
             behind.check(watched.repairAge());
             if (ticks.incrementAndGet() % TICKS_PER_CLOCK_CHECK == 0) {
-                itsSync.compareClocks();
+                itsSync.markWrites();
+itsSync.compareClocks();
             }
         });
         watchTimer.wakeAt(watchTimer.nowNs());

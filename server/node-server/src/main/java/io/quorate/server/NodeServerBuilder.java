@@ -28,6 +28,7 @@ public final class NodeServerBuilder {
     private @Nullable String advertise;
     private @Nullable List<String> peers;
     private @Nullable Long epoch;
+private @Nullable Long acceptHiddenKeys;
     private @Nullable String ring;
     private Duration joinTimeout = Duration.ofMinutes(1);
     private Duration warmup = Duration.ofSeconds(1);
@@ -93,6 +94,18 @@ public final class NodeServerBuilder {
      */
     public NodeServerBuilder epoch(final long value) {
         epoch = value;
+        return this;
+    }
+
+    /**
+     * Lets the node start in one {@link #epoch} although its {@link #peers} or its {@link #placement} could hide stored keys. Such keys
+     * may be absent or older until they are written again. Default: the node refuses to start.
+     *
+     * @param value that epoch; all others are still checked
+     * @return this builder
+     */
+    public NodeServerBuilder acceptHiddenKeys(final long value) {
+        acceptHiddenKeys = value;
         return this;
     }
 
@@ -353,9 +366,7 @@ public final class NodeServerBuilder {
         final NodeSettings settings = new NodeSettings(
                 listen == null ? "127.0.0.1:0" : listen,
                 advertise,
-                peers,
-                epoch,
-                ring,
+                peers, epoch, acceptHiddenKeys, ring,
                 joinTimeout,
                 warmup,
                 placement,

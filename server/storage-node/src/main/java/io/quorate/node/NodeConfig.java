@@ -31,6 +31,8 @@ import java.util.function.Consumer;
  * @param tombstoneGraceMs how long a deleted key is remembered, in milliseconds, the same for all nodes;
  *     {@link #KEEP_TOMBSTONES} for ever. No write may arrive later than half of it, and no clock may be off by more
  *     than a quarter
+ * @param uncheckedEpoch the one epoch in which the node starts even if its ring could hide keys that were stored in an
+ *     earlier one: somebody else moves the keys, or the operator gives them up; 0 for none
  */
 public record NodeConfig(
         String selfName,
@@ -41,8 +43,7 @@ public record NodeConfig(
         boolean linearizablePuts,
         int maxKeyBytes,
         int maxValueBytes,
-        long maxAheadMs,
-        long tombstoneGraceMs) {
+        long maxAheadMs, long tombstoneGraceMs, long uncheckedEpoch) {
 
     /** Default for the longest key, in bytes; the same as older servers accept. */
     public static final int DEFAULT_MAX_KEY_BYTES = 256;
@@ -121,8 +122,7 @@ public record NodeConfig(
                 linearizablePuts,
                 maxKeyBytes,
                 maxValueBytes,
-                maxAheadMs,
-                KEEP_TOMBSTONES);
+                maxAheadMs, KEEP_TOMBSTONES, 0);
     }
 
     /**
@@ -142,8 +142,7 @@ public record NodeConfig(
                 false,
                 DEFAULT_MAX_KEY_BYTES,
                 DEFAULT_MAX_VALUE_BYTES,
-                HybridLogicalClock.DEFAULT_MAX_AHEAD_MS,
-                KEEP_TOMBSTONES);
+                HybridLogicalClock.DEFAULT_MAX_AHEAD_MS, KEEP_TOMBSTONES, 0);
     }
 
     /**
@@ -157,7 +156,8 @@ public record NodeConfig(
     }
 
     /**
-     * Returns a copy with the members and the epoch of a ring.
+     * Returns a copy with the members and the epoch of a ring from a ring's source. Changes of such a ring move the keys,
+     * so its epoch becomes the {@link #uncheckedEpoch}.
      *
      * @param ring the ring
      * @return the changed copy
@@ -167,7 +167,18 @@ public record NodeConfig(
             copy.members = ring.nodes();
             copy.former = ring.former();
             copy.epoch = ring.epoch();
+            copy.uncheckedEpoch = ring.epoch();
         });
+    }
+
+    /**
+     * Returns a copy that may start in one epoch even if its ring could hide stored keys.
+     *
+     * @param newUncheckedEpoch that epoch; 0 for none
+     * @return the changed copy
+     */
+    public NodeConfig withUncheckedEpoch(final long newUncheckedEpoch) {
+        return copyWith(copy -> copy.uncheckedEpoch = newUncheckedEpoch);
     }
 
     /**
@@ -255,7 +266,7 @@ public record NodeConfig(
                 copy.maxKeyBytes,
                 copy.maxValueBytes,
                 copy.maxAheadMs,
-                copy.tombstoneGraceMs);
+                copy.tombstoneGraceMs, copy.uncheckedEpoch);
     }
 
     /** The components that a copy can change. */
@@ -269,6 +280,7 @@ public record NodeConfig(
         int maxValueBytes;
         long maxAheadMs;
         long tombstoneGraceMs;
+long uncheckedEpoch;
 
         Copy(final NodeConfig original) {
             this.members = original.members;
@@ -280,6 +292,7 @@ public record NodeConfig(
             this.maxValueBytes = original.maxValueBytes;
             this.maxAheadMs = original.maxAheadMs;
             this.tombstoneGraceMs = original.tombstoneGraceMs;
+this.uncheckedEpoch = original.uncheckedEpoch;
         }
     }
 }

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  *     {@link NodeConfig#KEEP_TOMBSTONES}; 0 from a release that knows no {@link PurgeStep}
  * @param partDigests null unless the node has understood the {@link PeerCall#ranges}; otherwise the digests of their first parts, if the call
  *     asks for them
+ * @param rememberedMark the highest {@link PeerCall#writeMark} that the node has heard from {@code remembered}; 0 if none
+ * @param members the names of the members of its ring; empty with a page, and from a release that does not send them
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerAnswer(
@@ -58,7 +60,9 @@ public record PeerAnswer(
         @Nullable ClusterHistory history,
         long wallMs,
         long atomicHorizonMs,
-        long @Nullable [] partDigests) {
+        long @Nullable [] partDigests,
+        long rememberedMark,
+        List<String> members) {
     private static final int FIXED_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES + 1;
 
     /**
@@ -123,8 +127,7 @@ public record PeerAnswer(
                 fingerprint,
                 history,
                 wallMs,
-                atomicHorizonMs,
-                null);
+                atomicHorizonMs, null, 0, List.of());
     }
 
     /**

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param purgeStep what to do with {@code keys}, if they are records of atomic keys that are being purged; or null
  * @param ranges the ranges whose digests it asks for; or null. With a {@code limitCount}, it asks for those of their records within the page
  *     that are newer than {@code keys}. A peer that ignores this takes the call for a handshake, or for a request for a page
+ * @param writeMark how far the caller's store has got in the start that {@code from} names; 0 from a release that does not send it
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerCall(
@@ -39,7 +40,18 @@ public record PeerCall(
         boolean salvages,
         @Nullable ClusterHistory history,
         @Nullable PurgeStep purgeStep,
-        @Nullable RangeQuery ranges) {
+        @Nullable RangeQuery ranges,
+        long writeMark) {
+
+    /**
+     * Adds the caller's write mark.
+     *
+     * @param mark as above
+     * @return the changed copy
+     */
+    public PeerCall withWriteMark(final long mark) {
+        return new PeerCall(from, votes, fence, ringEpoch, start, end, limitCount, keys, forgets, digests, salvages, history, purgeStep, ranges, mark);
+    }
 
     /**
      * Creates a call that has no {@link RangeQuery}.
@@ -85,8 +97,7 @@ public record PeerCall(
                 digests,
                 salvages,
                 history,
-                purgeStep,
-                null);
+                purgeStep, null, 0);
     }
 
     /**

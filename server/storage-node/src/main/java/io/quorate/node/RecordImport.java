@@ -7,6 +7,7 @@ import io.quorate.ring.RingState;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
+import io.quorate.version.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -49,6 +50,11 @@ public final class RecordImport {
 
     private static final Refusal OUT_OF_MEMORY = new Refusal("it is out of memory", true);
 
+    private static final Refusal OUTLIVED_GRACE = new Refusal(
+            "the backups have become older than its --tombstone-grace, so deleted keys would come back: restore into a new"
+                    + " cluster, or add --doubtful-keys=keep",
+            false);
+
     private final StorageNode node;
 
     /**
@@ -82,7 +88,7 @@ public final class RecordImport {
             final String fingerprint,
             final List<PeerEntry> records,
             final Consumer<@Nullable Refusal> callback) {
-        take(epoch, fingerprint, records, false, (refusal, effects) -> callback.accept(refusal));
+        take(epoch, fingerprint, records, false, 0, (refusal, effects) -> callback.accept(refusal));
     }
 
     /**
@@ -92,6 +98,8 @@ public final class RecordImport {
      * @param fingerprint that ring's fingerprint
      * @param records at most {@link #MAX_RECORDS}
      * @param refusesDeleted whether to act like {@link #takeUnlessDeleted}
+     * @param backupMs since when the records' backups may lack deletes of this cluster, in milliseconds since 1970. All records are
+     *     refused if one is a plain value that such a delete, with its tombstone purged, may have removed. 0 to take them anyway
      * @param callback called once, on any thread. The effects count only without a refusal
      */
     public void take(
@@ -99,6 +107,7 @@ public final class RecordImport {
             final String fingerprint,
             final List<PeerEntry> records,
             final boolean refusesDeleted,
+final long backupMs,
             final BiConsumer<@Nullable Refusal, List<Effect>> callback) {
         final Refusal ofRecords = check(records);
         final Refusal refusal = ofRecords == null ? check(epoch, fingerprint) : ofRecords;
@@ -117,6 +126,8 @@ public final class RecordImport {
                             .anyMatch(record ->
                                     mayBeDeleted(record, node.store().ballots().get(), node.wallMs()))) {
                 tally.fail(new Refusal("it has purged atomic keys since the backups were checked", false));
+            } else if (hasOutlivedGrace(records, backupMs)) {
+                tally.fail(OUTLIVED_GRACE);
             } else {
                 IntStream.range(0, records.size())
                         .forEach(index -> tally.write(index, markedIfForgotten(records.get(index))));
@@ -140,7 +151,7 @@ public final class RecordImport {
             final String fingerprint,
             final List<PeerEntry> records,
             final Consumer<@Nullable Refusal> callback) {
-        take(epoch, fingerprint, records, true, (refusal, effects) -> callback.accept(refusal));
+        take(epoch, fingerprint, records, true, 0, (refusal, effects) -> callback.accept(refusal));
     }
 
     /**
@@ -177,6 +188,18 @@ public final class RecordImport {
     /** {@return for how long the cluster remembers a deleted atomic key, in milliseconds} */
     public long atomicHorizonMs() {
         return node.store().ballots().horizonMs();
+    }
+
+    /** Every member records a purge before any tombstone is gone. The clock of a delete may be behind that of a backup. */
+    private boolean hasOutlivedGrace(final List<PeerEntry> records, final long backupMs) {
+        final long purgedUpTo = node.store().grace().plainPurgedUpTo();
+        return backupMs != 0
+                && purgedUpTo != 0
+                && HybridLogicalClock.wallMsOf(purgedUpTo) >= backupMs - HybridLogicalClock.DEFAULT_MAX_AHEAD_MS
+                && records.stream()
+                        .anyMatch(record -> !record.tombstone()
+                                && !AtomicNames.isReserved(record.key(), 0, record.key().length)
+                                && Long.compareUnsigned(record.timestamp(), purgedUpTo) <= 0);
     }
 
     /** Later states of the key may have been purged. The restored one must not deny that their changes were applied. */
@@ -251,6 +274,7 @@ public final class RecordImport {
         private final List<Effect> effects;
         private final BiConsumer<@Nullable Refusal, List<Effect>> callback;
         private final InFlight.Group inFlight;
+private final InFlight.Group asPage;
 
         Tally(final int count, final BiConsumer<@Nullable Refusal, List<Effect>> callback) {
             this.effects = new ArrayList<>(Collections.nCopies(count, Effect.EQUAL));
@@ -259,6 +283,7 @@ public final class RecordImport {
             this.inFlight = node.store().ballots().beginWrite();
             // Counts as a pull: no tombstone may be purged while older versions are in flight.
             node.store().pulls().begin();
+this.asPage = node.store().pulls().pages().enter();
         }
 
         void write(final int index, final PeerEntry record) {
@@ -298,6 +323,7 @@ public final class RecordImport {
             if (left.decrementAndGet() == 0) {
                 node.store().pulls().end();
                 inFlight.leave();
+asPage.leave();
                 callback.accept(failure.get(), effects);
             }
         }

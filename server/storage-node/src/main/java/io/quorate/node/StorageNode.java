@@ -226,7 +226,8 @@ public final class StorageNode implements AutoCloseable {
             }
             final LongSupplier clock = frame == null ? wallClock : frame.wallClock();
             reply.noteEndIn(feeds, request);
-            engine.store(store.grace().isLate(request, current.state, clock) ? onlyIfHeld(request) : request, reply);
+            store.recentWrites().note();
+engine.store(store.grace().isLate(request, current.state, clock) ? onlyIfHeld(request) : request, reply);
         }
     }
 
@@ -702,7 +703,8 @@ public final class StorageNode implements AutoCloseable {
                 // A pulled state can complete a write too, so questions for changes wait for it.
                 reply.leaveAtEnd(store.ballots().beginWrite());
             }
-            engine.store(request, reply);
+            store.recentWrites().note();
+engine.store(request, reply);
         } catch (final Error e) {
             reply.leaveGroup();
             throw e;

@@ -3,6 +3,7 @@ package io.quorate.node;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.history.WriteMarks;
 import io.quorate.node.internal.peer.PeerRequestHandler;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.ClientQuorums;
@@ -70,9 +71,10 @@ public final class StoreSync {
         history.declare(
                 ClientQuorums.declaredWriteQuorum(options, config.placement().replicationFactor()));
         final ClusterIdentity identity = new ClusterIdentity(store.engine(), roster, history);
-        final Peers peers = new Peers(network, roster, history, store.clocks(), env);
-        this.machine = new SyncMachine(store, ring, options, roster, history, peers, identity, source);
-        this.handler = new PeerRequestHandler(store, ring, roster, history, identity, machine::prepareForSalvage, env);
+        final WriteMarks marks = new WriteMarks(store.engine().facts(), roster);
+final Peers peers = new Peers(network, roster, history, marks, store.clocks(), env);
+        this.machine = new SyncMachine(store, ring, options, roster, history, marks, peers, identity, source);
+        this.handler = new PeerRequestHandler(store, ring, roster, history, marks, identity, machine::prepareForSalvage, env);
         ring.revokeAcceptance();
         ring.onLaterRing(machine::onLaterRing);
         node.attach(new Attached());
@@ -111,6 +113,14 @@ public final class StoreSync {
     /** Starts the protocol. A node that is alone in its ring, and has lost nothing, votes at once. */
     public void start() {
         machine.start();
+    }
+
+    /**
+     * Records that the store has taken writes, if it has, and does not wait. Its next calls tell the other members, who can then recognise
+     * a copy of its directory from before now. Call it regularly, right before {@link #compareClocks}.
+     */
+    public void markWrites() {
+        machine.markWrites();
     }
 
     /** Asks the other members for their clocks, and does not wait. Call it regularly, to keep the node's clock offset up to date. */

@@ -154,7 +154,7 @@ final class StoreFolder implements AutoCloseable {
                     + ", not by " + hash + ": start the node with that hash, or name another directory");
         }
         try {
-            ServedEpoch.check(found, config.ringState(0));
+            ServedEpoch.check(found, config);
         } catch (final IllegalArgumentException e) {
             throw new StoreRefusedException(path + ": " + e.getMessage(), e);
         }

@@ -281,7 +281,7 @@ public final class RestoreCalls implements AutoCloseable {
      * @throws IOException if the node has not taken them all
      */
     public void write(final RingState ring, final List<PeerEntry> records) throws IOException {
-        importRecords(ring, records, false);
+        importRecords(ring, records, false, 0);
     }
 
     /**
@@ -292,7 +292,7 @@ public final class RestoreCalls implements AutoCloseable {
      * @throws IOException also if one of them {@link RecordImport#mayBeDeleted}; none is stored then
      */
     public void writeUnlessDeleted(final RingState ring, final List<PeerEntry> records) throws IOException {
-        importRecords(ring, records, true);
+        importRecords(ring, records, true, 0);
     }
 
     /**
@@ -301,13 +301,16 @@ public final class RestoreCalls implements AutoCloseable {
      * @param ring as for {@link #write}
      * @param records as for {@link #write}
      * @param refusesDeleted whether to act like {@link #writeUnlessDeleted}
+     * @param backupMs since when the records' backups may lack deletes of the node's cluster, in milliseconds since 1970. The node refuses
+     *     plain values once it may have purged the tombstone of such a delete. 0 to write them anyway
      * @return an effect for each record; none if the node runs release 5 or earlier
      * @throws IOException if the node has not taken them all
      */
     public List<RecordImport.Effect> importRecords(
-            final RingState ring, final List<PeerEntry> records, final boolean refusesDeleted) throws IOException {
+            final RingState ring, final List<PeerEntry> records, final boolean refusesDeleted, final long backupMs) throws IOException {
         final ImportRequest request = ImportRequest.newBuilder()
                 .setRefuseDeleted(refusesDeleted)
+.setBackupMs(backupMs)
                 .setRingEpoch(ring.epoch())
                 .setFingerprint(fingerprintOf(ring))
                 .addAllEntries(records.stream().map(RecordMessages::of).toList())

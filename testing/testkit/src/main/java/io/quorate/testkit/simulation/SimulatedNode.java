@@ -672,7 +672,7 @@ final class SimulatedNode {
 
     private boolean isFolderRefused() {
         try {
-            ServedEpoch.check(storage.facts(), config.ringState(0));
+            ServedEpoch.check(storage.facts(), config);
             return false;
         } catch (final IllegalArgumentException e) {
             world.note(() -> name() + " refuses its folder: " + e.getMessage());

@@ -57,10 +57,9 @@ import picocli.CommandLine.Spec;
             "With --ring=SOURCE instead of --peers, the nodes take their members from where 'quorate cluster init' has"
                     + " put them.",
             "",
-            "Without --ring, changing the members requires a higher --epoch, and nodes do not migrate data. To add or"
-                    + " remove a node, stop the writers, restart all nodes with the new list and a higher --epoch, and write"
-                    + " the data"
-                    + " again (docs/membership.md)."
+            "Without --ring, changing the members requires a higher --epoch, and only new members pull keys. To add or"
+                    + " replace one node, stop the clients, and restart all nodes with the new list and a higher --epoch. A node"
+                    + " refuses a list under which stored keys could be missed (docs/membership.md)."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class NodeCommand implements Callable<Integer> {
@@ -117,6 +116,13 @@ public final class NodeCommand implements Callable<Integer> {
             paramLabel = "NUMBER",
             description = "Epoch of the ring; raise it whenever the members change (default: 1).")
     private @Nullable Long epoch;
+
+    @Option(
+            names = "--accept-hidden-keys",
+            paramLabel = "EPOCH",
+            description = "Start in this one epoch although its members, replication factor or vnodes could hide stored keys."
+                    + " Such keys may be absent or older until you write them again.")
+    private @Nullable Long acceptHiddenKeys;
 
     @Option(names = "--linearizable-puts", description = "Require --consistency=linearizable from all clients.")
     private boolean linearizablePuts;
@@ -215,7 +221,10 @@ public final class NodeCommand implements Callable<Integer> {
         if (epoch != null) {
             builder.epoch(epoch);
         }
-        if (warmup != null) {
+        if (acceptHiddenKeys != null) {
+builder.acceptHiddenKeys(acceptHiddenKeys);
+}
+if (warmup != null) {
             builder.warmup(warmup);
         }
         if (source != null) {

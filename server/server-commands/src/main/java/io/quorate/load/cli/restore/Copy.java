@@ -125,6 +125,16 @@ final class Copy {
         return damage;
     }
 
+    /**
+     * Whether the copy may be of the cluster with this history and these members. Without history IDs, only the member
+     * names can be compared. A new cluster may reuse the names, but it has rarely purged anything yet.
+     */
+    boolean mayBeOf(final @Nullable UUID history, final List<String> members) {
+        return origin.history() != null && history != null
+                ? history.equals(origin.history())
+                : members.stream().anyMatch(member -> origin.ring().indexOf(member) >= 0);
+    }
+
     /** Whether the two copies may come from the same cluster: true unless there is evidence against it. */
     boolean mayShareClusterWith(final Copy other) {
         final Origin theirs = other.origin;

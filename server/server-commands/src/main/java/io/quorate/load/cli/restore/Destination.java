@@ -81,6 +81,16 @@ final class Destination implements AutoCloseable {
         return descriptions().stream().anyMatch(node -> source.isOf(node.history()));
     }
 
+    /** When the oldest backup of this very cluster in a source was made: 0 if there is none, and 1 if one may be of any age. */
+    long oldestOwnBackupMs(final Source source) {
+        return source.copies().stream()
+                .filter(copy -> !copy.age().equals(Copy.Age.LIVE))
+                .filter(copy -> descriptions().stream().anyMatch(node -> copy.mayBeOf(node.history(), names())))
+                .mapToLong(copy -> copy.age().isExact() ? copy.age().timeMs() : 1)
+                .min()
+                .orElse(0);
+    }
+
     /** Tells which records of a source this cluster may have deleted without a trace. */
     Predicate<PeerEntry> forgottenOf(final Source source) {
         final boolean isOrigin = isOriginOf(source);
@@ -122,11 +132,12 @@ final class Destination implements AutoCloseable {
      * Returns when every added record is durable on all its replicas. Each call to a member has its own deadline.
      *
      * @param refusesDeleted whether to fail if the cluster has forgotten more than {@link #forgottenOf} knows
+     * @param backupMs fail once the cluster has purged the tombstones of deletes since this time; 0 not to
      */
-    void flush(final boolean refusesDeleted) throws IOException, InterruptedException {
+    void flush(final boolean refusesDeleted, final long backupMs) throws IOException, InterruptedException {
         final List<Callable<Member>> calls = members.stream()
                 .filter(member -> !member.batch.isEmpty())
-                .<Callable<Member>>map(member -> () -> member.send(state, refusesDeleted, counts))
+                .<Callable<Member>>map(member -> () -> member.send(state, refusesDeleted, backupMs, counts))
                 .toList();
         for (final Future<Member> call : callers.invokeAll(calls)) {
             try {
@@ -177,10 +188,10 @@ final class Destination implements AutoCloseable {
             batch.add(record);
         }
 
-        Member send(final RingState ring, final boolean refusesDeleted, final RestoreCounts counts) throws IOException {
+        Member send(final RingState ring, final boolean refusesDeleted, final long backupMs, final RestoreCounts counts) throws IOException {
             final List<PeerEntry> records = batch.take();
             try {
-                counts.add(records, calls.importRecords(ring, records, refusesDeleted));
+                counts.add(records, calls.importRecords(ring, records, refusesDeleted, backupMs));
             } catch (final IOException e) {
                 throw new IOException(name + " takes no records: " + e.getMessage(), e);
             }

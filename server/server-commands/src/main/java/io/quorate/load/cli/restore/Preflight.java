@@ -111,16 +111,10 @@ final class Preflight {
     /** Returns why a backup is unsafe for a node that has purged tombstones, or null if it is safe. */
     private static @Nullable String riskOf(
             final Copy copy, final List<String> members, final Description node, final long nowMs) {
-        final UUID history = copy.origin().history();
-        final boolean areIdsKnown = history != null && node.history() != null;
-        // Without history ids, only the member names can be compared. A new cluster may reuse the names, but it has
-        // rarely purged anything yet.
-        final boolean isOwn = areIdsKnown
-                ? Objects.equals(history, node.history())
-                : members.stream().anyMatch(name -> copy.origin().ring().indexOf(name) >= 0);
-        if (!isOwn) {
+        if (!copy.mayBeOf(node.history(), members)) {
             return null;
         }
+        final boolean areIdsKnown = copy.origin().history() != null && node.history() != null;
         final String relation =
                 areIdsKnown ? " is a backup of this very cluster" : " may be a backup of this very cluster";
         final Copy.Age age = copy.age();

@@ -26,6 +26,7 @@ final class Transfer {
 
     private long batchBeganNs;
     private boolean refusesDeleted;
+private long backupMs;
 
     /**
      * Prepares a transfer.
@@ -62,6 +63,7 @@ final class Transfer {
                 final Checkpoint.Point from = index == start.source() ? start : Checkpoint.Point.START;
                 final Source source = sources.get(index);
                 refusesDeleted = doubtful != DoubtfulKeys.KEEP && destination.isOriginOf(source);
+backupMs = doubtful == DoubtfulKeys.KEEP ? 0 : destination.oldestOwnBackupMs(source);
                 copy(index, new Merge(source, from.position(), destination.forgottenOf(source)));
                 flush();
             }
@@ -92,7 +94,7 @@ final class Transfer {
 
     private void flush() throws IOException, InterruptedException {
         final long minDurationNs = (long) (unflushedCount() / keysPerS * TimeUnit.SECONDS.toNanos(1));
-        destination.flush(refusesDeleted);
+        destination.flush(refusesDeleted, backupMs);
         written = added;
         if (progress.isDue()) {
             checkpoint.save(written);

@@ -195,7 +195,7 @@ public final class StoreHistory {
         change(raised.withConfirmedFloor(confirmedFloor), lossAtVoteMs);
     }
 
-    /** Whether atomic keys were purged, or the clock reset, without this store's data: it was rolled back, or its member had left. */
+    /** Whether deleted keys were purged, or the clock reset, without this store's data: it was rolled back, or its member had left. */
     public synchronized boolean hasMissedAPurge() {
         return isAheadOfVote(history);
     }

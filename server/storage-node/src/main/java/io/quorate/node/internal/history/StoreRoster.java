@@ -9,6 +9,7 @@ import io.quorate.time.Env;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ public final class StoreRoster {
     private static final String FACT = "stores";
     private static final String SEPARATOR = " ";
     private static final int RECORD_FIELDS = 6;
+
+    /** The start count of a retired store. No start reaches it, so only a later generation follows. */
+    private static final long RETIRED = Long.MAX_VALUE;
 
     /** How much of its data a store has. */
     public enum Phase {
@@ -95,13 +99,7 @@ public final class StoreRoster {
         number = Integer.parseInt(words[0]);
         phase = Phase.valueOf(words[1]);
         for (int at = 2; at + RECORD_FIELDS <= words.length; at += RECORD_FIELDS) {
-            final StoreRecord record = new StoreRecord(
-                    words[at],
-                    Long.parseLong(words[at + 1]),
-                    Long.parseLong(words[at + 2]),
-                    Integer.parseInt(words[at + 3]),
-                    Long.parseLong(words[at + 4]),
-                    Long.parseLong(words[at + 5]));
+            final StoreRecord record = recordAt(words, at);
             if (record.member().equals(self.member())) {
                 self = asOf(record.generation(), record.startCount(), record.start());
             } else {
@@ -126,6 +124,21 @@ public final class StoreRoster {
         // The store's own record is the last one, and ends with the count and the random number of a start.
         final int recordsEnd = words.length - (words.length - 2) % RECORD_FIELDS;
         return new Summary(Phase.valueOf(words[1]), completeEpochOf(words), Long.parseLong(words[recordsEnd - 2]));
+    }
+
+    /** Whether the facts name a store of a member that is not retired. */
+    public static boolean knowsStoreOf(final StoreFacts facts, final String member) {
+        final String[] words = Objects.requireNonNullElse(facts.recall(FACT), "").split(SEPARATOR, -1);
+        for (int at = 2; at + RECORD_FIELDS <= words.length; at += RECORD_FIELDS) {
+            if (words[at].equals(member)) {
+                return !isRetired(recordAt(words, at));
+            }
+        }
+        return false;
+    }
+
+    private static StoreRecord recordAt(final String[] words, final int at) {
+        return new StoreRecord(words[at], Long.parseLong(words[at + 1]), Long.parseLong(words[at + 2]), Integer.parseInt(words[at + 3]), Long.parseLong(words[at + 4]), Long.parseLong(words[at + 5]));
     }
 
     private void write() {
@@ -199,6 +212,19 @@ public final class StoreRoster {
             remember(next, number);
             publish();
         }
+    }
+
+    /** Remembers that a member's store misses writes from now on. It counts as rolled back, so it joins if it returns. */
+    public synchronized void retire(final String member) {
+        final StoreRecord known = others.get(member);
+        if (known != null) {
+            learn(List.of(new StoreRecord(member, known.high(), known.low(), known.generation(), RETIRED, known.start())));
+        }
+    }
+
+    /** Whether a record is the result of {@link #retire}. */
+    public static boolean isRetired(final StoreRecord store) {
+        return store.startCount() == RETIRED;
     }
 
     /** Drops the stores of other members, because they belong to another cluster. */

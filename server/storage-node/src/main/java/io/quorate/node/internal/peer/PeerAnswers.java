@@ -2,10 +2,12 @@ package io.quorate.node.internal.peer;
 
 import io.quorate.node.HistoryRecord;
 import io.quorate.node.HistorySource;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerNetwork;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.history.WriteMarks;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.ring.PullPlan;
 import io.quorate.ring.StoreRecord;
@@ -15,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,7 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class PeerAnswers {
     private final StoreRoster roster;
     private final StoreHistory history;
-    private final CurrentRing ring;
+    private final WriteMarks marks;
+private final CurrentRing ring;
+private final EarlierRings earlierRings;
     private final @Nullable HistorySource source;
     /** The answers of peers in this cluster. */
     private final Map<String, PeerAnswer> latest = new TreeMap<>();
@@ -39,13 +44,13 @@ public final class PeerAnswers {
     /** Why members have not answered. */
     private final Map<String, String> problems = new TreeMap<>();
 
-    public PeerAnswers(
-            final StoreRoster roster,
-            final StoreHistory history,
+    public PeerAnswers(final NodeConfig config, final StoreRoster roster, final StoreHistory history, final WriteMarks marks,
             final CurrentRing ring,
             final @Nullable HistorySource source) {
         this.roster = roster;
         this.history = history;
+this.marks = marks;
+this.earlierRings = new EarlierRings(config);
         this.ring = ring;
         this.source = source;
     }
@@ -194,12 +199,31 @@ public final class PeerAnswers {
         for (final PeerAnswer answer : latest.values()) {
             // Without a ring source, the operator changes the ring by a rolling restart. So a peer may still serve the
             // old one.
-            final boolean awaitsRestart = source == null && answer.ringEpoch() < ring.epoch();
-            if (answer.votes() && (ring.isSameAs(answer) || awaitsRestart)) {
+            if (answer.votes() && (ring.isSameAs(answer) || (awaitsRestart(answer) && !hidesKeysOf(answer)))) {
                 sources.add(answer.member());
             }
         }
         return sources;
+    }
+
+    private boolean awaitsRestart(final PeerAnswer answer) {
+        return source == null && answer.ringEpoch() < ring.epoch();
+    }
+
+    /** A peer that still votes in an earlier ring, whose keys this node's ring could hide; null if there is none. */
+    @Nullable
+    public PeerAnswer hiddenRing() {
+        return latest.values().stream()
+                .filter(answer -> answer.votes() && awaitsRestart(answer) && hidesKeysOf(answer))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** What this member's previous store had is lost to the change, unless another member has completed it first. */
+    private boolean hidesKeysOf(final PeerAnswer answer) {
+        final boolean isFirst = latest.values().stream().noneMatch(other -> other.votes() && ring.isSameAs(other));
+        return earlierRings.hidesKeysOf(
+                answer, isFirst ? Set.of(roster.self().member()) : Set.of(), history.get().writeQuorum());
     }
 
     // ---- which store
@@ -217,14 +241,26 @@ public final class PeerAnswers {
     }
 
     /**
-     * A later store of this member, or a later start of this store, that a peer or the source knows; null if none does.
+     * A later store of this member, or a later start or moment of this store, that a peer or the source knows; null if
+     * none does.
      */
     @Nullable
     public StoreRecord laterStore() {
         return remembered()
                 .filter(known -> isOutdated(roster.self(), known))
                 .findFirst()
+                // A join, which raises the generation, brings the writes that a copy lacks.
+                .or(() -> laterMoment().filter(roster.self()::isSameStore))
                 .orElse(null);
+    }
+
+    /** Whether the node has started on a copy of its directory, and a peer knows of later writes in the same run. */
+    public boolean knowLaterWrites() {
+        return laterMoment().isPresent();
+    }
+
+    private Optional<StoreRecord> laterMoment() {
+        return latest.values().stream().filter(marks::isExposedBy).findFirst().map(PeerAnswer::remembered);
     }
 
     /**

@@ -250,9 +250,7 @@ public sealed interface PeerRequest {
                 false,
                 null,
                 false,
-                history,
-                null,
-                ranges);
+                history, null, ranges, 0);
     }
 
     private static PeerCall aboutKeys(

@@ -13,6 +13,7 @@ import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.StoreRoster.Phase;
+import io.quorate.node.internal.history.WriteMarks;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.ring.ServedRing;
@@ -25,6 +26,7 @@ import io.quorate.node.internal.store.PartDigests;
 import io.quorate.node.internal.store.PurgeSteps;
 import io.quorate.node.internal.store.VersionPages;
 import io.quorate.ring.AtomicNames;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import io.quorate.time.Env;
@@ -57,7 +59,8 @@ public final class PeerRequestHandler {
     private final StrayRecords strays;
     private final StoreRoster roster;
     private final StoreHistory history;
-    private final ClusterIdentity identity;
+    private final WriteMarks marks;
+private final ClusterIdentity identity;
     private final BooleanSupplier isFitForSalvage;
 
     public PeerRequestHandler(
@@ -65,7 +68,8 @@ public final class PeerRequestHandler {
             final NodeRing nodeRing,
             final StoreRoster roster,
             final StoreHistory history,
-            final ClusterIdentity identity,
+            final WriteMarks marks,
+final ClusterIdentity identity,
             final BooleanSupplier isFitForSalvage,
             final Env env) {
         this.isFitForSalvage = isFitForSalvage;
@@ -75,6 +79,7 @@ public final class PeerRequestHandler {
         this.strays = new StrayRecords(store, env::nowNs);
         this.roster = roster;
         this.history = history;
+this.marks = marks;
         this.identity = identity;
     }
 
@@ -82,10 +87,12 @@ public final class PeerRequestHandler {
         final PeerRequest request = PeerRequest.of(call);
         final StoreRecord from = call.from();
         final StoreRecord remembered = roster.of(from.member());
-        final boolean isForeign = history.get().contradicts(call.history());
+        final long rememberedMark = marks.of(remembered);
+final boolean isForeign = history.get().contradicts(call.history());
         if (!isForeign) {
             learnFrom(request, call, remembered);
-        }
+marks.learn(from, call.writeMark());
+}
         // Read only now: a fence must take effect before its answer, and so before the first page is read.
         final ServedRing served = nodeRing.served();
         final Standing standing =
@@ -135,7 +142,9 @@ public final class PeerRequestHandler {
                 own,
                 store.wallMs(),
                 store.ballots().horizonMs(),
-                call.ranges() == null ? null : result.partDigests());
+                call.ranges() == null ? null : result.partDigests(),
+rememberedMark,
+isAboutStores ? served.state.nodes().stream().map(NodeDescriptor::name).toList() : List.of());
     }
 
     private static boolean hasAtomicRecords(final PageReader.Page page) {

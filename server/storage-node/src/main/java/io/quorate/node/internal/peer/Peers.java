@@ -5,8 +5,10 @@ import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerNetwork;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.history.WriteMarks;
 import io.quorate.node.internal.store.PeerClocks;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.StoreRecord;
 import io.quorate.time.Env;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -26,15 +28,18 @@ public final class Peers {
     private final PeerNetwork network;
     private final StoreRoster roster;
     private final StoreHistory history;
-    private final PeerClocks clocks;
+    private final WriteMarks marks;
+private final PeerClocks clocks;
     private final Env env;
 
     public Peers(
             final PeerNetwork network,
             final StoreRoster roster,
             final StoreHistory history,
-            final PeerClocks clocks,
+            final WriteMarks marks,
+final PeerClocks clocks,
             final Env env) {
+this.marks = marks;
         this.clocks = clocks;
         this.network = network;
         this.roster = roster;
@@ -84,7 +89,8 @@ public final class Peers {
             final Consumer<PeerAnswer> onAnswer,
             final Consumer<String> onFailure) {
         final long askedNs = env.nowNs();
-        network.call(member, request.toCall(roster.self(), history.get()), new PeerNetwork.Callback() {
+        final StoreRecord self = roster.self();
+ network.call(member, request.toCall(self, history.get()).withWriteMark(marks.of(self)), new PeerNetwork.Callback() {
             @Override
             public void onAnswer(final PeerAnswer answer) {
                 if (answer.member().equals(member)) {

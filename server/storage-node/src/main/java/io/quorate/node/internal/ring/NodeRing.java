@@ -7,11 +7,13 @@ import io.quorate.node.StoreOrigin;
 import io.quorate.node.internal.history.BackupMark;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.ring.ClusterFacts;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.transport.ReplicaListener;
 import java.lang.invoke.VarHandle;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -40,13 +42,13 @@ public final class NodeRing {
     /**
      * Serves the ring of the configuration.
      *
-     * @throws IllegalArgumentException if the store has served a higher epoch, or another ring with the same epoch
+     * @throws IllegalArgumentException if {@link ServedEpoch#check} refuses that ring
      */
     public NodeRing(final NodeConfig config, final StoreFacts facts, final long nowMs) {
         this.config = config;
         this.facts = facts;
         final RingState first = config.ringState(Math.max(0, nowMs));
-        ServedEpoch.check(facts, first);
+        ServedEpoch.check(facts, config);
         // The folder of another cluster must stay unchanged, and only a StoreSync can find out whose it is.
         this.isAccepted = StoreRoster.summaryOf(facts) == null && !BackupMark.isBackup(facts);
         if (isAccepted) {
@@ -148,6 +150,15 @@ public final class NodeRing {
         return served == null
                 || origin.lacksData()
                 || RingSuccession.leadsTo(served, origin.isComplete(), next, config.selfName());
+    }
+
+    /** The members of the ring that the store remembers which are missing from the one that the node serves. */
+    public List<String> droppedMembers() {
+        final RingState stored = StoredRing.ringOf(facts);
+        // A store that has never voted may remember the list of a mistaken start.
+        return stored == null || StoreOrigin.of(facts).lacksData()
+                ? List.of()
+                : stored.nodes().stream().map(NodeDescriptor::name).filter(name -> !ring.hasMember(name)).toList();
     }
 
     // ---- later rings

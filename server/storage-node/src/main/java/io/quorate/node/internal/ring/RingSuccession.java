@@ -41,7 +41,7 @@ public final class RingSuccession {
     }
 
     /** The members that have all their keys: during a change, those from before it. */
-    static List<NodeDescriptor> baseOf(final RingState ring) {
+    public static List<NodeDescriptor> baseOf(final RingState ring) {
         return ring.former().isEmpty() ? ring.nodes() : ring.former();
     }
 

@@ -42,6 +42,7 @@ public final class LocalStore {
     private final DueRecords due;
     private final PeerClocks clocks;
     private final PullCounts pulls = new PullCounts();
+    private final RecentWrites recentWrites = new RecentWrites();
     private final RepairClock repairClock;
     private volatile boolean closed;
     private volatile @Nullable Long overloadedNs;
@@ -94,6 +95,10 @@ public final class LocalStore {
 
     public PullCounts pulls() {
         return pulls;
+    }
+
+    public RecentWrites recentWrites() {
+        return recentWrites;
     }
 
     public RepairClock repairClock() {

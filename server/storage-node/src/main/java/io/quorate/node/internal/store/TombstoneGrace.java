@@ -35,7 +35,11 @@ public final class TombstoneGrace {
         this.env = env;
     }
 
-    public void setPlainPurgedUpTo(final long timestamp) {
+    public long plainPurgedUpTo() {
+return plainPurgedUpTo;
+}
+
+public void setPlainPurgedUpTo(final long timestamp) {
         plainPurgedUpTo = timestamp;
     }
 

@@ -7,11 +7,13 @@ import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.peer.PeerAnswers;
 import io.quorate.node.internal.ring.CurrentRing;
+import io.quorate.node.internal.ring.HiddenKeys;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.RingSuccession;
 import io.quorate.node.internal.ring.StoredRing;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.ring.RingState;
+import io.quorate.ring.StoreRecord;
 import org.jspecify.annotations.Nullable;
 
 /** What a node tells its operator when it cannot get a vote without help. */
@@ -68,6 +70,10 @@ final class Advice {
         if (later != null) {
             return laterRing(ring.epoch(), later);
         }
+        final PeerAnswer hidden = answers.hiddenRing();
+        if (hidden != null) {
+            return HiddenKeys.advice(hidden.ringEpoch(), ring.epoch());
+        }
         final RingState served = StoredRing.ringOf(store.engine().facts());
         // If a member votes in the ring, the ring is right and this store is out of date.
         final boolean isRingRefused = answers.areComplete() && answers.sources().isEmpty();
@@ -96,7 +102,18 @@ final class Advice {
     private boolean isOldCopy() {
         return !membership.isBlank()
                 && !BackupMark.isBackup(store.engine().facts())
-                && (history.hasMissedAPurge() || answers.laterStore() != null);
+                && (history.hasMissedAPurge() || answers.laterStore() != null || answers.knowLaterWrites());
+    }
+
+    /** How a store differs from the later one that its peers know. */
+    static String whyOutOfDate(final StoreRecord self, final StoreRecord later) {
+        if (StoreRoster.isRetired(later)) {
+            return "its member has been left out of the list of members";
+        }
+        return PeerAnswers.isOutdated(self, later)
+                ? "members know generation " + later.generation() + ", start " + later.startCount()
+                        + " of its member, this is generation " + self.generation() + ", start " + self.startCount()
+                : "its directory is a copy, and members know of writes that came after it";
     }
 
     static String otherHistoryInSource(final ClusterHistory own, final ClusterHistory recorded, final String location) {

@@ -161,6 +161,17 @@ final class StoreMembership {
 
     // ---- the ring
 
+    /**
+     * Lets the store remember its ring, and returns whether it has. Without a ring source, a member that is left out of
+     * the list does not learn of that, so the others must tell it if it returns.
+     */
+    boolean acceptRing() {
+        if (source == null) {
+            nodeRing.droppedMembers().forEach(roster::retire);
+        }
+        return nodeRing.accept(ring.epoch());
+    }
+
     /** Whether the store's member had left the ring, so that the store lacks the writes of that time. */
     boolean hadLeftRing() {
         return ring.isNewMember() && !roster.isComplete(ring.epoch());
@@ -168,7 +179,7 @@ final class StoreMembership {
 
     /**
      * Whether the ring expects keys that the store has never got. Without a ring source, the operator changes the
-     * members by hand, and knows that no key moves.
+     * members by hand, and {@link io.quorate.node.ServedEpoch} has checked the list before the start.
      */
     boolean isMisplaced() {
         return source != null && !nodeRing.hasKeysFor(nodeRing.state());

@@ -20,6 +20,7 @@ import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.history.WriteMarks;
 import io.quorate.node.internal.peer.Handshakes;
 import io.quorate.node.internal.peer.PeerAnswers;
 import io.quorate.node.internal.peer.Peers;
@@ -30,6 +31,7 @@ import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.upkeep.Upkeep;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
+import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
@@ -67,7 +69,8 @@ public final class SyncMachine {
     private final SyncOptions options;
     private final StoreRoster roster;
     private final StoreHistory history;
-    private final Peers peers;
+    private final WriteMarks marks;
+private final Peers peers;
     private final String selfName;
 
     private final CurrentRing ring;
@@ -106,7 +109,8 @@ public final class SyncMachine {
             final SyncOptions options,
             final StoreRoster roster,
             final StoreHistory history,
-            final Peers peers,
+            final WriteMarks marks,
+final Peers peers,
             final ClusterIdentity identity,
             final @Nullable HistorySource source) {
         this.store = store;
@@ -114,12 +118,13 @@ public final class SyncMachine {
         this.options = options;
         this.roster = roster;
         this.history = history;
+this.marks = marks;
         this.peers = peers;
         this.selfName = store.config().selfName();
         this.ring =
                 new CurrentRing(store.config(), nodeRing, peers::setMembers, options.readQuorum(), () -> history.get()
                         .writeQuorum());
-        this.answers = new PeerAnswers(roster, history, ring, source);
+        this.answers = new PeerAnswers(store.config(), roster, history, marks, ring, source);
         this.membership = new StoreMembership(source, roster, history, identity, answers, nodeRing, ring);
         this.handshakes = new Handshakes(peers, roster, history, identity, ring, answers, events);
         this.join = new StoreJoin(store, peers, roster, answers, ring, options, events);
@@ -148,6 +153,19 @@ public final class SyncMachine {
 
     public void close() {
         peers.after(0, () -> enter(to(CLOSED)));
+    }
+
+    public void markWrites() {
+        peers.after(0, () -> {
+            try {
+                if (state == VOTING) {
+                    marks.record(store.recentWrites().poll());
+                }
+            } catch (final UncheckedIOException e) {
+                store.recentWrites().note();
+                LOG.debug("{} cannot record its write mark now, and tries again", selfName, e);
+            }
+        });
     }
 
     public void compareClocks() {
@@ -293,7 +311,7 @@ public final class SyncMachine {
     }
 
     private Step toVote(final String reason) {
-        return nodeRing.accept(ring.epoch()) ? new Step(VOTING, reason) : stay();
+        return membership.acceptRing() ? new Step(VOTING, reason) : stay();
     }
 
     /**
@@ -354,9 +372,7 @@ public final class SyncMachine {
         }
         final StoreRecord later = answers.laterStore();
         if (later != null) {
-            return toJoin("it is out of date: members know generation " + later.generation() + ", start "
-                    + later.startCount() + " of its member, this is generation "
-                    + roster.self().generation() + ", start " + roster.self().startCount());
+            return toJoin("it is out of date: " + Advice.whyOutOfDate(roster.self(), later));
         }
         if (membership.hasSource() && answers.laterRing() != null) {
             return stay();
@@ -370,7 +386,7 @@ public final class SyncMachine {
             return join.hasEnoughSources() || isLossAccepted() ? toJoin("it has missed a change of members") : stay();
         }
         if (history.hasMissedAPurge()) {
-            return toJoin("it is out of date: members have purged atomic keys, or reset the clock, without it");
+            return toJoin("it is out of date: members have purged deleted keys, or reset the clock, without it");
         }
         return mayVoteAsItIs() ? toVote("it has its data") : stay();
     }
@@ -431,7 +447,7 @@ public final class SyncMachine {
         if (join.hasEnoughSources() || isLossAccepted()) {
             join.fenceSources();
         }
-        return (join.hasEnoughFences() || isLossAccepted()) && nodeRing.accept(ring.epoch()) ? to(PULLING) : stay();
+        return (join.hasEnoughFences() || isLossAccepted()) && membership.acceptRing() ? to(PULLING) : stay();
     }
 
     /** A pull cannot replace the versions from the future that an older folder may have. */

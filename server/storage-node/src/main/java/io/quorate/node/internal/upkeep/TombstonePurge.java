@@ -1,10 +1,12 @@
 package io.quorate.node.internal.upkeep;
 
+import io.quorate.node.ClusterHistory;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.PeerNetwork;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.peer.PeerRequest;
@@ -15,6 +17,7 @@ import io.quorate.node.internal.store.PullCounts;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.version.Versions;
+import java.io.UncheckedIOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,6 +68,9 @@ final class TombstonePurge implements KeySweep.Rules {
     private Runnable onEnded = () -> {};
     private boolean isWantedAgain;
     private long waitedNs;
+
+    /** The lowest purge limit that this store, and the members that have answered for the current page, have stored. */
+    private long storedLimit;
 
     TombstonePurge(
             final LocalStore store,
@@ -153,6 +159,7 @@ final class TombstonePurge implements KeySweep.Rules {
     @Override
     public void onCandidates(final List<PeerEntry> keys) {
         history.notePurge(keys, true);
+storedLimit = history.get().purgedUpTo();
     }
 
     @Override
@@ -171,13 +178,19 @@ final class TombstonePurge implements KeySweep.Rules {
                     "deleted keys keep their space, because {} has another tombstone grace: give all nodes the same",
                     answer.self().member());
         }
+        // A release without a horizon does not record the limit with which it has voted.
+        final ClusterHistory theirs = answer.atomicHorizonMs() == 0 ? null : answer.history();
+        storedLimit = PurgeLimits.min(storedLimit, theirs == null ? 0 : theirs.purgedUpTo());
         // Without a ring's source, members of one epoch may have been given different lists.
         return isSame && ring.isSameAs(answer);
     }
 
     @Override
     public boolean onConfirmed(final List<PeerEntry> keys, final int slot) {
-        final PeerRequest purge = new PeerRequest.PurgeTombstones(ring.epoch(), List.copyOf(keys));
+        if (!confirmLimit(keys)) {
+return false;
+}
+final PeerRequest purge = new PeerRequest.PurgeTombstones(ring.epoch(), List.copyOf(keys));
         for (final String member : ring.others()) {
             if (isReplica(member, slot)) {
                 // A failure is harmless: a comparison brings the tombstones back, and a later purge removes them.
@@ -189,6 +202,21 @@ final class TombstonePurge implements KeySweep.Rules {
             }
         }
         return true;
+    }
+
+    /**
+     * Every member has stored the limit as a voter, so only an old copy of a store can lack it from now on. The request to purge carries
+     * that fact. Returns whether it is durable.
+     */
+    private boolean confirmLimit(final List<PeerEntry> keys) {
+        final long newest = keys.stream().mapToLong(PeerEntry::timestamp).reduce(0, PurgeLimits::max);
+        try {
+            history.noteFloors(0, PurgeLimits.min(newest, storedLimit));
+            return true;
+        } catch (final UncheckedIOException e) {
+            LOG.warn("{} keeps old tombstones, since it cannot record their purge", roster.self().member(), e);
+            return false;
+        }
     }
 
     @Override

@@ -65,6 +65,7 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
                 request.getFingerprint(),
                 entries,
                 request.getRefuseDeleted(),
+request.getBackupMs(),
                 (refusal, effects) -> answer(observer, refusal, effects));
     }
 

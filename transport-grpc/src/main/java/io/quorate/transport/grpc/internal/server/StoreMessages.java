@@ -20,6 +20,7 @@ import io.quorate.proto.v1.ScanResponse;
 import io.quorate.ring.StoreRecord;
 import io.quorate.transport.grpc.internal.wire.RosterMessages;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +97,8 @@ public final class StoreMessages {
                 .setLimitCount(call.limitCount())
                 .setWantValues(true)
                 .setForget(call.forgets())
-                .setSalvage(call.salvages());
+                .setSalvage(call.salvages())
+.setWriteMark(call.writeMark());
         final ClusterHistory history = call.history();
         if (history != null) {
             out.setHistory(of(history));
@@ -157,7 +159,8 @@ public final class StoreMessages {
                     case PURGE_STEP_DROP -> PurgeStep.DROP;
                     default -> null;
                 },
-                request.hasRanges() ? of(request.getRanges()) : null);
+                request.hasRanges() ? of(request.getRanges()) : null,
+request.getWriteMark());
     }
 
     private static RangeQuery of(final io.quorate.proto.v1.RangeQuery query) {
@@ -187,7 +190,9 @@ public final class StoreMessages {
                 .setFingerprint(Objects.requireNonNullElse(answer.fingerprint(), ""))
                 .setWallMs(answer.wallMs())
                 .setAtomicHorizonMs(answer.atomicHorizonMs())
-                .setHelp(answer.isHelp());
+                .setRememberedMark(answer.rememberedMark())
+.addAllMembers(answer.members())
+.setHelp(answer.isHelp());
         final ClusterHistory history = answer.history();
         if (history != null) {
             peer.setHistory(of(history));
@@ -235,7 +240,9 @@ public final class StoreMessages {
                 peer.hasHistory() ? of(peer.getHistory()) : null,
                 peer.getWallMs(),
                 peer.getAtomicHorizonMs(),
-                peer.hasPartDigests() ? of(peer.getPartDigests()) : null);
+                peer.hasPartDigests() ? of(peer.getPartDigests()) : null,
+peer.getRememberedMark(),
+List.copyOf(peer.getMembersList()));
     }
 
     public static RepairedRange of(final RepairScope scope) {
