@@ -182,7 +182,7 @@ public final class NodeServer implements AutoCloseable {
             behind.check(watched.repairAge());
             if (ticks.incrementAndGet() % TICKS_PER_CLOCK_CHECK == 0) {
                 itsSync.markWrites();
-itsSync.compareClocks();
+                itsSync.compareClocks();
             }
         });
         watchTimer.wakeAt(watchTimer.nowNs());

@@ -28,7 +28,7 @@ public final class NodeServerBuilder {
     private @Nullable String advertise;
     private @Nullable List<String> peers;
     private @Nullable Long epoch;
-private @Nullable Long acceptHiddenKeys;
+    private @Nullable Long acceptHiddenKeys;
     private @Nullable String ring;
     private Duration joinTimeout = Duration.ofMinutes(1);
     private Duration warmup = Duration.ofSeconds(1);
@@ -366,7 +366,10 @@ private @Nullable Long acceptHiddenKeys;
         final NodeSettings settings = new NodeSettings(
                 listen == null ? "127.0.0.1:0" : listen,
                 advertise,
-                peers, epoch, acceptHiddenKeys, ring,
+                peers,
+                epoch,
+                acceptHiddenKeys,
+                ring,
                 joinTimeout,
                 warmup,
                 placement,

@@ -32,7 +32,7 @@ record NodeSettings(
         @Nullable String advertise,
         @Nullable List<String> peers,
         @Nullable Long epoch,
-@Nullable Long acceptHiddenKeys,
+        @Nullable Long acceptHiddenKeys,
         @Nullable String ring,
         Duration joinTimeout,
         Duration warmup,
@@ -100,10 +100,12 @@ record NodeSettings(
                     + " cannot be combined with ring(), which names the members and the epoch");
         }
         if (acceptHiddenKeys != null && ring != null) {
-            throw new IllegalArgumentException("acceptHiddenKeys() cannot be combined with ring(), whose changes move the keys: leave it out");
+            throw new IllegalArgumentException(
+                    "acceptHiddenKeys() cannot be combined with ring(), whose changes move the keys: leave it out");
         }
         if (acceptHiddenKeys != null && acceptHiddenKeys < 2) {
-            throw new IllegalArgumentException("acceptHiddenKeys(" + acceptHiddenKeys + ") must name the epoch of the changed ring, which is 2 or more");
+            throw new IllegalArgumentException("acceptHiddenKeys(" + acceptHiddenKeys
+                    + ") must name the epoch of the changed ring, which is 2 or more");
         }
         if (ring != null && isNamedAfterAFreePort()) {
             throw new IllegalArgumentException("listen(" + listen + ") has another port at each start, but with ring()"
@@ -166,7 +168,7 @@ record NodeSettings(
         }
         return NodeConfig.of(self.name(), List.copyOf(members))
                 .withEpoch(epoch == null ? 1 : epoch)
-.withUncheckedEpoch(acceptHiddenKeys == null ? 0 : acceptHiddenKeys)
+                .withUncheckedEpoch(acceptHiddenKeys == null ? 0 : acceptHiddenKeys)
                 .withLimits(maxKeyBytes, maxValueBytes)
                 .withPlacement(placement, linearizablePuts)
                 .withTombstoneGraceMs(tombstoneGraceMs());

@@ -173,9 +173,9 @@ final class AtomicExchange implements ReplySink {
             if (kind == ReplicaRequest.ACCEPT && node != null) {
                 stepReply.noteEndIn(node.feeds(), step);
             }
-if (node != null) {
-node.store().recentWrites().note();
-}
+            if (node != null) {
+                node.store().recentWrites().note();
+            }
             engine.store(step, stepReply);
         } catch (final Throwable e) {
             onFault(e);

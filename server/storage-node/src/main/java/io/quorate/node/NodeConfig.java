@@ -43,7 +43,9 @@ public record NodeConfig(
         boolean linearizablePuts,
         int maxKeyBytes,
         int maxValueBytes,
-        long maxAheadMs, long tombstoneGraceMs, long uncheckedEpoch) {
+        long maxAheadMs,
+        long tombstoneGraceMs,
+        long uncheckedEpoch) {
 
     /** Default for the longest key, in bytes; the same as older servers accept. */
     public static final int DEFAULT_MAX_KEY_BYTES = 256;
@@ -122,7 +124,9 @@ public record NodeConfig(
                 linearizablePuts,
                 maxKeyBytes,
                 maxValueBytes,
-                maxAheadMs, KEEP_TOMBSTONES, 0);
+                maxAheadMs,
+                KEEP_TOMBSTONES,
+                0);
     }
 
     /**
@@ -142,7 +146,9 @@ public record NodeConfig(
                 false,
                 DEFAULT_MAX_KEY_BYTES,
                 DEFAULT_MAX_VALUE_BYTES,
-                HybridLogicalClock.DEFAULT_MAX_AHEAD_MS, KEEP_TOMBSTONES, 0);
+                HybridLogicalClock.DEFAULT_MAX_AHEAD_MS,
+                KEEP_TOMBSTONES,
+                0);
     }
 
     /**
@@ -266,7 +272,8 @@ public record NodeConfig(
                 copy.maxKeyBytes,
                 copy.maxValueBytes,
                 copy.maxAheadMs,
-                copy.tombstoneGraceMs, copy.uncheckedEpoch);
+                copy.tombstoneGraceMs,
+                copy.uncheckedEpoch);
     }
 
     /** The components that a copy can change. */
@@ -280,7 +287,7 @@ public record NodeConfig(
         int maxValueBytes;
         long maxAheadMs;
         long tombstoneGraceMs;
-long uncheckedEpoch;
+        long uncheckedEpoch;
 
         Copy(final NodeConfig original) {
             this.members = original.members;
@@ -292,7 +299,7 @@ long uncheckedEpoch;
             this.maxValueBytes = original.maxValueBytes;
             this.maxAheadMs = original.maxAheadMs;
             this.tombstoneGraceMs = original.tombstoneGraceMs;
-this.uncheckedEpoch = original.uncheckedEpoch;
+            this.uncheckedEpoch = original.uncheckedEpoch;
         }
     }
 }

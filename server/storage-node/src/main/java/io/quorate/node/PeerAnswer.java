@@ -127,7 +127,10 @@ public record PeerAnswer(
                 fingerprint,
                 history,
                 wallMs,
-                atomicHorizonMs, null, 0, List.of());
+                atomicHorizonMs,
+                null,
+                0,
+                List.of());
     }
 
     /**

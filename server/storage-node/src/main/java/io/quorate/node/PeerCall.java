@@ -50,7 +50,22 @@ public record PeerCall(
      * @return the changed copy
      */
     public PeerCall withWriteMark(final long mark) {
-        return new PeerCall(from, votes, fence, ringEpoch, start, end, limitCount, keys, forgets, digests, salvages, history, purgeStep, ranges, mark);
+        return new PeerCall(
+                from,
+                votes,
+                fence,
+                ringEpoch,
+                start,
+                end,
+                limitCount,
+                keys,
+                forgets,
+                digests,
+                salvages,
+                history,
+                purgeStep,
+                ranges,
+                mark);
     }
 
     /**
@@ -97,7 +112,9 @@ public record PeerCall(
                 digests,
                 salvages,
                 history,
-                purgeStep, null, 0);
+                purgeStep,
+                null,
+                0);
     }
 
     /**

@@ -107,7 +107,7 @@ public final class RecordImport {
             final String fingerprint,
             final List<PeerEntry> records,
             final boolean refusesDeleted,
-final long backupMs,
+            final long backupMs,
             final BiConsumer<@Nullable Refusal, List<Effect>> callback) {
         final Refusal ofRecords = check(records);
         final Refusal refusal = ofRecords == null ? check(epoch, fingerprint) : ofRecords;
@@ -274,7 +274,7 @@ final long backupMs,
         private final List<Effect> effects;
         private final BiConsumer<@Nullable Refusal, List<Effect>> callback;
         private final InFlight.Group inFlight;
-private final InFlight.Group asPage;
+        private final InFlight.Group asPage;
 
         Tally(final int count, final BiConsumer<@Nullable Refusal, List<Effect>> callback) {
             this.effects = new ArrayList<>(Collections.nCopies(count, Effect.EQUAL));
@@ -283,7 +283,7 @@ private final InFlight.Group asPage;
             this.inFlight = node.store().ballots().beginWrite();
             // Counts as a pull: no tombstone may be purged while older versions are in flight.
             node.store().pulls().begin();
-this.asPage = node.store().pulls().pages().enter();
+            this.asPage = node.store().pulls().pages().enter();
         }
 
         void write(final int index, final PeerEntry record) {
@@ -323,7 +323,7 @@ this.asPage = node.store().pulls().pages().enter();
             if (left.decrementAndGet() == 0) {
                 node.store().pulls().end();
                 inFlight.leave();
-asPage.leave();
+                asPage.leave();
                 callback.accept(failure.get(), effects);
             }
         }

@@ -29,7 +29,7 @@ public final class ServedEpoch {
      *     or if the ring could hide stored keys and its epoch is not the {@link NodeConfig#uncheckedEpoch}
      */
     public static void check(final StoreFacts facts, final NodeConfig config) {
-final RingState next = config.ringState(0);
+        final RingState next = config.ringState(0);
         final String served = facts.recall(FACT);
         if (served == null) {
             return;
@@ -72,6 +72,7 @@ final RingState next = config.ringState(0);
                         ? origin.lacksData()
                         : store != null && !StoreRoster.knowsStoreOf(facts, name))
                 .collect(Collectors.toSet());
-        return HiddenKeys.arePossible(served, members, config.ringState(0), config.placement(), emptyMembers, origin.writeQuorum());
+        return HiddenKeys.arePossible(
+                served, members, config.ringState(0), config.placement(), emptyMembers, origin.writeQuorum());
     }
 }

@@ -227,7 +227,7 @@ public final class StorageNode implements AutoCloseable {
             final LongSupplier clock = frame == null ? wallClock : frame.wallClock();
             reply.noteEndIn(feeds, request);
             store.recentWrites().note();
-engine.store(store.grace().isLate(request, current.state, clock) ? onlyIfHeld(request) : request, reply);
+            engine.store(store.grace().isLate(request, current.state, clock) ? onlyIfHeld(request) : request, reply);
         }
     }
 
@@ -704,7 +704,7 @@ engine.store(store.grace().isLate(request, current.state, clock) ? onlyIfHeld(re
                 reply.leaveAtEnd(store.ballots().beginWrite());
             }
             store.recentWrites().note();
-engine.store(request, reply);
+            engine.store(request, reply);
         } catch (final Error e) {
             reply.leaveGroup();
             throw e;

@@ -72,9 +72,10 @@ public final class StoreSync {
                 ClientQuorums.declaredWriteQuorum(options, config.placement().replicationFactor()));
         final ClusterIdentity identity = new ClusterIdentity(store.engine(), roster, history);
         final WriteMarks marks = new WriteMarks(store.engine().facts(), roster);
-final Peers peers = new Peers(network, roster, history, marks, store.clocks(), env);
+        final Peers peers = new Peers(network, roster, history, marks, store.clocks(), env);
         this.machine = new SyncMachine(store, ring, options, roster, history, marks, peers, identity, source);
-        this.handler = new PeerRequestHandler(store, ring, roster, history, marks, identity, machine::prepareForSalvage, env);
+        this.handler =
+                new PeerRequestHandler(store, ring, roster, history, marks, identity, machine::prepareForSalvage, env);
         ring.revokeAcceptance();
         ring.onLaterRing(machine::onLaterRing);
         node.attach(new Attached());

@@ -225,7 +225,8 @@ class ChangedPeersTest extends SyncedNodes {
 
     private void assertEveryQuorumHasEveryKey() {
         IntStream.range(0, members.size())
-                .forEach(number -> assertEquals(Standing.VOTES, node(number).standing(), roster(number).progress()));
+                .forEach(number -> assertEquals(
+                        Standing.VOTES, node(number).standing(), roster(number).progress()));
         final RingSnapshot ring = RingSnapshot.build(members, placement, epoch);
         for (int key = 0; key < KEYS; key++) {
             final List<PeerEntry> asked = List.of(new PeerEntry(bytes("key-" + key), false, 0, 0, new byte[0]));

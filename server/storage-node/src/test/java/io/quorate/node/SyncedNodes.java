@@ -50,11 +50,11 @@ abstract class SyncedNodes {
     final TestEnv env = new TestEnv(1);
     final @Nullable StorageNode[] nodes = new StorageNode[5];
     final Disk[] disks = new Disk[5];
-final StoreSync[] syncs = new StoreSync[5];
+    final StoreSync[] syncs = new StoreSync[5];
     List<NodeDescriptor> members = MEMBERS;
     RingConfig placement = RingConfig.DEFAULT;
-long epoch = 1;
-long uncheckedEpoch;
+    long epoch = 1;
+    long uncheckedEpoch;
     long tombstoneGraceMs = NodeConfig.KEEP_TOMBSTONES;
     /** What nodes start with, if members have changed. */
     @Nullable
@@ -177,15 +177,15 @@ long uncheckedEpoch;
     void start(final int number, final Disk disk, final SyncOptions options) {
         final NodeConfig config = NodeConfig.of(members.get(number).name(), members)
                 .withEpoch(epoch)
-.withUncheckedEpoch(uncheckedEpoch)
-.withPlacement(placement, false)
+                .withUncheckedEpoch(uncheckedEpoch)
+                .withPlacement(placement, false)
                 .withTombstoneGraceMs(tombstoneGraceMs);
         final StorageNode started =
                 new StorageNode(present == null ? config : config.withRing(present), disk.engine(), env);
         nodes[number] = started;
         final StoreSync sync = new StoreSync(started, new Peers(number), options, env, source);
         syncs[number] = sync;
-sync.onAdvice(advice::add);
+        sync.onAdvice(advice::add);
         sync.start();
     }
 

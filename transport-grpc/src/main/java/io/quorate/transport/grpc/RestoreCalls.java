@@ -307,10 +307,11 @@ public final class RestoreCalls implements AutoCloseable {
      * @throws IOException if the node has not taken them all
      */
     public List<RecordImport.Effect> importRecords(
-            final RingState ring, final List<PeerEntry> records, final boolean refusesDeleted, final long backupMs) throws IOException {
+            final RingState ring, final List<PeerEntry> records, final boolean refusesDeleted, final long backupMs)
+            throws IOException {
         final ImportRequest request = ImportRequest.newBuilder()
                 .setRefuseDeleted(refusesDeleted)
-.setBackupMs(backupMs)
+                .setBackupMs(backupMs)
                 .setRingEpoch(ring.epoch())
                 .setFingerprint(fingerprintOf(ring))
                 .addAllEntries(records.stream().map(RecordMessages::of).toList())

@@ -387,8 +387,8 @@ public final class EmbeddedCluster implements AutoCloseable {
     private NodeConfig nodeConfig(final NodeDescriptor self) {
         return NodeConfig.of(self.name(), members)
                 .withEpoch(epoch())
-// The nodes of an embedded cluster fetch their keys from the former replicas.
-.withUncheckedEpoch(epoch())
+                // The nodes of an embedded cluster fetch their keys from the former replicas.
+                .withUncheckedEpoch(epoch())
                 .withPlacement(config.placement(), config.linearizablePuts())
                 .withLimits(config.maxKeyBytes(), config.maxValueBytes());
     }

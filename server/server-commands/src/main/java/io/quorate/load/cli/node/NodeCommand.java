@@ -120,8 +120,9 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--accept-hidden-keys",
             paramLabel = "EPOCH",
-            description = "Start in this one epoch although its members, replication factor or vnodes could hide stored keys."
-                    + " Such keys may be absent or older until you write them again.")
+            description =
+                    "Start in this one epoch although its members, replication factor or vnodes could hide stored keys."
+                            + " Such keys may be absent or older until you write them again.")
     private @Nullable Long acceptHiddenKeys;
 
     @Option(names = "--linearizable-puts", description = "Require --consistency=linearizable from all clients.")
@@ -222,9 +223,9 @@ public final class NodeCommand implements Callable<Integer> {
             builder.epoch(epoch);
         }
         if (acceptHiddenKeys != null) {
-builder.acceptHiddenKeys(acceptHiddenKeys);
-}
-if (warmup != null) {
+            builder.acceptHiddenKeys(acceptHiddenKeys);
+        }
+        if (warmup != null) {
             builder.warmup(warmup);
         }
         if (source != null) {

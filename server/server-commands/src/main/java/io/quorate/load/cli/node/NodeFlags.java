@@ -12,7 +12,7 @@ final class NodeFlags {
     private static final Map<String, String> FLAGS = Map.ofEntries(
             Map.entry("a CA in tls", "--tls-client-ca"),
             Map.entry("acceptHiddenKeys", "--accept-hidden-keys"),
-Map.entry("access", "--access"),
+            Map.entry("access", "--access"),
             Map.entry("advertise", "--advertise"),
             Map.entry("atomicKeys", "--atomic"),
             Map.entry("allowDataLoss", "--allow-data-loss"),

@@ -188,7 +188,8 @@ final class Destination implements AutoCloseable {
             batch.add(record);
         }
 
-        Member send(final RingState ring, final boolean refusesDeleted, final long backupMs, final RestoreCounts counts) throws IOException {
+        Member send(final RingState ring, final boolean refusesDeleted, final long backupMs, final RestoreCounts counts)
+                throws IOException {
             final List<PeerEntry> records = batch.take();
             try {
                 counts.add(records, calls.importRecords(ring, records, refusesDeleted, backupMs));

@@ -26,7 +26,7 @@ final class Transfer {
 
     private long batchBeganNs;
     private boolean refusesDeleted;
-private long backupMs;
+    private long backupMs;
 
     /**
      * Prepares a transfer.
@@ -63,7 +63,7 @@ private long backupMs;
                 final Checkpoint.Point from = index == start.source() ? start : Checkpoint.Point.START;
                 final Source source = sources.get(index);
                 refusesDeleted = doubtful != DoubtfulKeys.KEEP && destination.isOriginOf(source);
-backupMs = doubtful == DoubtfulKeys.KEEP ? 0 : destination.oldestOwnBackupMs(source);
+                backupMs = doubtful == DoubtfulKeys.KEEP ? 0 : destination.oldestOwnBackupMs(source);
                 copy(index, new Merge(source, from.position(), destination.forgottenOf(source)));
                 flush();
             }

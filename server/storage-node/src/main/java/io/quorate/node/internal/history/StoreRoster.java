@@ -128,7 +128,8 @@ public final class StoreRoster {
 
     /** Whether the facts name a store of a member that is not retired. */
     public static boolean knowsStoreOf(final StoreFacts facts, final String member) {
-        final String[] words = Objects.requireNonNullElse(facts.recall(FACT), "").split(SEPARATOR, -1);
+        final String[] words =
+                Objects.requireNonNullElse(facts.recall(FACT), "").split(SEPARATOR, -1);
         for (int at = 2; at + RECORD_FIELDS <= words.length; at += RECORD_FIELDS) {
             if (words[at].equals(member)) {
                 return !isRetired(recordAt(words, at));
@@ -138,7 +139,13 @@ public final class StoreRoster {
     }
 
     private static StoreRecord recordAt(final String[] words, final int at) {
-        return new StoreRecord(words[at], Long.parseLong(words[at + 1]), Long.parseLong(words[at + 2]), Integer.parseInt(words[at + 3]), Long.parseLong(words[at + 4]), Long.parseLong(words[at + 5]));
+        return new StoreRecord(
+                words[at],
+                Long.parseLong(words[at + 1]),
+                Long.parseLong(words[at + 2]),
+                Integer.parseInt(words[at + 3]),
+                Long.parseLong(words[at + 4]),
+                Long.parseLong(words[at + 5]));
     }
 
     private void write() {
@@ -218,7 +225,8 @@ public final class StoreRoster {
     public synchronized void retire(final String member) {
         final StoreRecord known = others.get(member);
         if (known != null) {
-            learn(List.of(new StoreRecord(member, known.high(), known.low(), known.generation(), RETIRED, known.start())));
+            learn(List.of(
+                    new StoreRecord(member, known.high(), known.low(), known.generation(), RETIRED, known.start())));
         }
     }
 

@@ -79,7 +79,7 @@ public final class WriteMarks {
     /** Whether a peer remembers writes that came after the moment at which this store's directory was copied. */
     public boolean isExposedBy(final PeerAnswer answer) {
         // A new store votes in the start with which it was opened, so that start's mark may have risen since.
-return opened.equals(answer.remembered()) && answer.rememberedMark() > Math.max(openedCount, of(opened));
+        return opened.equals(answer.remembered()) && answer.rememberedMark() > Math.max(openedCount, of(opened));
     }
 
     /**

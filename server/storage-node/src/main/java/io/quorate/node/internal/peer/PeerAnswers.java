@@ -34,8 +34,8 @@ public final class PeerAnswers {
     private final StoreRoster roster;
     private final StoreHistory history;
     private final WriteMarks marks;
-private final CurrentRing ring;
-private final EarlierRings earlierRings;
+    private final CurrentRing ring;
+    private final EarlierRings earlierRings;
     private final @Nullable HistorySource source;
     /** The answers of peers in this cluster. */
     private final Map<String, PeerAnswer> latest = new TreeMap<>();
@@ -44,13 +44,17 @@ private final EarlierRings earlierRings;
     /** Why members have not answered. */
     private final Map<String, String> problems = new TreeMap<>();
 
-    public PeerAnswers(final NodeConfig config, final StoreRoster roster, final StoreHistory history, final WriteMarks marks,
+    public PeerAnswers(
+            final NodeConfig config,
+            final StoreRoster roster,
+            final StoreHistory history,
+            final WriteMarks marks,
             final CurrentRing ring,
             final @Nullable HistorySource source) {
         this.roster = roster;
         this.history = history;
-this.marks = marks;
-this.earlierRings = new EarlierRings(config);
+        this.marks = marks;
+        this.earlierRings = new EarlierRings(config);
         this.ring = ring;
         this.source = source;
     }
@@ -223,7 +227,9 @@ this.earlierRings = new EarlierRings(config);
     private boolean hidesKeysOf(final PeerAnswer answer) {
         final boolean isFirst = latest.values().stream().noneMatch(other -> other.votes() && ring.isSameAs(other));
         return earlierRings.hidesKeysOf(
-                answer, isFirst ? Set.of(roster.self().member()) : Set.of(), history.get().writeQuorum());
+                answer,
+                isFirst ? Set.of(roster.self().member()) : Set.of(),
+                history.get().writeQuorum());
     }
 
     // ---- which store

@@ -250,7 +250,10 @@ public sealed interface PeerRequest {
                 false,
                 null,
                 false,
-                history, null, ranges, 0);
+                history,
+                null,
+                ranges,
+                0);
     }
 
     private static PeerCall aboutKeys(

@@ -60,7 +60,7 @@ public final class PeerRequestHandler {
     private final StoreRoster roster;
     private final StoreHistory history;
     private final WriteMarks marks;
-private final ClusterIdentity identity;
+    private final ClusterIdentity identity;
     private final BooleanSupplier isFitForSalvage;
 
     public PeerRequestHandler(
@@ -69,7 +69,7 @@ private final ClusterIdentity identity;
             final StoreRoster roster,
             final StoreHistory history,
             final WriteMarks marks,
-final ClusterIdentity identity,
+            final ClusterIdentity identity,
             final BooleanSupplier isFitForSalvage,
             final Env env) {
         this.isFitForSalvage = isFitForSalvage;
@@ -79,7 +79,7 @@ final ClusterIdentity identity,
         this.strays = new StrayRecords(store, env::nowNs);
         this.roster = roster;
         this.history = history;
-this.marks = marks;
+        this.marks = marks;
         this.identity = identity;
     }
 
@@ -88,11 +88,11 @@ this.marks = marks;
         final StoreRecord from = call.from();
         final StoreRecord remembered = roster.of(from.member());
         final long rememberedMark = marks.of(remembered);
-final boolean isForeign = history.get().contradicts(call.history());
+        final boolean isForeign = history.get().contradicts(call.history());
         if (!isForeign) {
             learnFrom(request, call, remembered);
-marks.learn(from, call.writeMark());
-}
+            marks.learn(from, call.writeMark());
+        }
         // Read only now: a fence must take effect before its answer, and so before the first page is read.
         final ServedRing served = nodeRing.served();
         final Standing standing =
@@ -143,8 +143,12 @@ marks.learn(from, call.writeMark());
                 store.wallMs(),
                 store.ballots().horizonMs(),
                 call.ranges() == null ? null : result.partDigests(),
-rememberedMark,
-isAboutStores ? served.state.nodes().stream().map(NodeDescriptor::name).toList() : List.of());
+                rememberedMark,
+                isAboutStores
+                        ? served.state.nodes().stream()
+                                .map(NodeDescriptor::name)
+                                .toList()
+                        : List.of());
     }
 
     private static boolean hasAtomicRecords(final PageReader.Page page) {

@@ -29,7 +29,7 @@ public final class Peers {
     private final StoreRoster roster;
     private final StoreHistory history;
     private final WriteMarks marks;
-private final PeerClocks clocks;
+    private final PeerClocks clocks;
     private final Env env;
 
     public Peers(
@@ -37,9 +37,9 @@ private final PeerClocks clocks;
             final StoreRoster roster,
             final StoreHistory history,
             final WriteMarks marks,
-final PeerClocks clocks,
+            final PeerClocks clocks,
             final Env env) {
-this.marks = marks;
+        this.marks = marks;
         this.clocks = clocks;
         this.network = network;
         this.roster = roster;
@@ -90,22 +90,23 @@ this.marks = marks;
             final Consumer<String> onFailure) {
         final long askedNs = env.nowNs();
         final StoreRecord self = roster.self();
- network.call(member, request.toCall(self, history.get()).withWriteMark(marks.of(self)), new PeerNetwork.Callback() {
-            @Override
-            public void onAnswer(final PeerAnswer answer) {
-                if (answer.member().equals(member)) {
-                    clocks.heard(member, answer.wallMs(), askedNs);
-                    onAnswer.accept(answer);
-                } else {
-                    onFailure.accept("at its address answers " + answer.member());
-                }
-            }
+        network.call(
+                member, request.toCall(self, history.get()).withWriteMark(marks.of(self)), new PeerNetwork.Callback() {
+                    @Override
+                    public void onAnswer(final PeerAnswer answer) {
+                        if (answer.member().equals(member)) {
+                            clocks.heard(member, answer.wallMs(), askedNs);
+                            onAnswer.accept(answer);
+                        } else {
+                            onFailure.accept("at its address answers " + answer.member());
+                        }
+                    }
 
-            @Override
-            public void onFailure(final String problem) {
-                onFailure.accept(problem);
-            }
-        });
+                    @Override
+                    public void onFailure(final String problem) {
+                        onFailure.accept(problem);
+                    }
+                });
     }
 
     /** Renews the {@link PeerClocks}. A member that does not answer keeps its last reading. */

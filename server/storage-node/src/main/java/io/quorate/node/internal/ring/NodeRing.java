@@ -158,7 +158,10 @@ public final class NodeRing {
         // A store that has never voted may remember the list of a mistaken start.
         return stored == null || StoreOrigin.of(facts).lacksData()
                 ? List.of()
-                : stored.nodes().stream().map(NodeDescriptor::name).filter(name -> !ring.hasMember(name)).toList();
+                : stored.nodes().stream()
+                        .map(NodeDescriptor::name)
+                        .filter(name -> !ring.hasMember(name))
+                        .toList();
     }
 
     // ---- later rings

@@ -36,10 +36,10 @@ public final class TombstoneGrace {
     }
 
     public long plainPurgedUpTo() {
-return plainPurgedUpTo;
-}
+        return plainPurgedUpTo;
+    }
 
-public void setPlainPurgedUpTo(final long timestamp) {
+    public void setPlainPurgedUpTo(final long timestamp) {
         plainPurgedUpTo = timestamp;
     }
 

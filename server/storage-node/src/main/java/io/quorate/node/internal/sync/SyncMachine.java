@@ -70,7 +70,7 @@ public final class SyncMachine {
     private final StoreRoster roster;
     private final StoreHistory history;
     private final WriteMarks marks;
-private final Peers peers;
+    private final Peers peers;
     private final String selfName;
 
     private final CurrentRing ring;
@@ -110,7 +110,7 @@ private final Peers peers;
             final StoreRoster roster,
             final StoreHistory history,
             final WriteMarks marks,
-final Peers peers,
+            final Peers peers,
             final ClusterIdentity identity,
             final @Nullable HistorySource source) {
         this.store = store;
@@ -118,7 +118,7 @@ final Peers peers,
         this.options = options;
         this.roster = roster;
         this.history = history;
-this.marks = marks;
+        this.marks = marks;
         this.peers = peers;
         this.selfName = store.config().selfName();
         this.ring =

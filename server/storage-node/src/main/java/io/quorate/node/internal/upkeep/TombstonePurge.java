@@ -159,7 +159,7 @@ final class TombstonePurge implements KeySweep.Rules {
     @Override
     public void onCandidates(final List<PeerEntry> keys) {
         history.notePurge(keys, true);
-storedLimit = history.get().purgedUpTo();
+        storedLimit = history.get().purgedUpTo();
     }
 
     @Override
@@ -188,9 +188,9 @@ storedLimit = history.get().purgedUpTo();
     @Override
     public boolean onConfirmed(final List<PeerEntry> keys, final int slot) {
         if (!confirmLimit(keys)) {
-return false;
-}
-final PeerRequest purge = new PeerRequest.PurgeTombstones(ring.epoch(), List.copyOf(keys));
+            return false;
+        }
+        final PeerRequest purge = new PeerRequest.PurgeTombstones(ring.epoch(), List.copyOf(keys));
         for (final String member : ring.others()) {
             if (isReplica(member, slot)) {
                 // A failure is harmless: a comparison brings the tombstones back, and a later purge removes them.
@@ -214,7 +214,10 @@ final PeerRequest purge = new PeerRequest.PurgeTombstones(ring.epoch(), List.cop
             history.noteFloors(0, PurgeLimits.min(newest, storedLimit));
             return true;
         } catch (final UncheckedIOException e) {
-            LOG.warn("{} keeps old tombstones, since it cannot record their purge", roster.self().member(), e);
+            LOG.warn(
+                    "{} keeps old tombstones, since it cannot record their purge",
+                    roster.self().member(),
+                    e);
             return false;
         }
     }

@@ -65,7 +65,7 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
                 request.getFingerprint(),
                 entries,
                 request.getRefuseDeleted(),
-request.getBackupMs(),
+                request.getBackupMs(),
                 (refusal, effects) -> answer(observer, refusal, effects));
     }
 

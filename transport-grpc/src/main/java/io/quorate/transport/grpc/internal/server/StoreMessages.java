@@ -98,7 +98,7 @@ public final class StoreMessages {
                 .setWantValues(true)
                 .setForget(call.forgets())
                 .setSalvage(call.salvages())
-.setWriteMark(call.writeMark());
+                .setWriteMark(call.writeMark());
         final ClusterHistory history = call.history();
         if (history != null) {
             out.setHistory(of(history));
@@ -160,7 +160,7 @@ public final class StoreMessages {
                     default -> null;
                 },
                 request.hasRanges() ? of(request.getRanges()) : null,
-request.getWriteMark());
+                request.getWriteMark());
     }
 
     private static RangeQuery of(final io.quorate.proto.v1.RangeQuery query) {
@@ -191,8 +191,8 @@ request.getWriteMark());
                 .setWallMs(answer.wallMs())
                 .setAtomicHorizonMs(answer.atomicHorizonMs())
                 .setRememberedMark(answer.rememberedMark())
-.addAllMembers(answer.members())
-.setHelp(answer.isHelp());
+                .addAllMembers(answer.members())
+                .setHelp(answer.isHelp());
         final ClusterHistory history = answer.history();
         if (history != null) {
             peer.setHistory(of(history));
@@ -241,8 +241,8 @@ request.getWriteMark());
                 peer.getWallMs(),
                 peer.getAtomicHorizonMs(),
                 peer.hasPartDigests() ? of(peer.getPartDigests()) : null,
-peer.getRememberedMark(),
-List.copyOf(peer.getMembersList()));
+                peer.getRememberedMark(),
+                List.copyOf(peer.getMembersList()));
     }
 
     public static RepairedRange of(final RepairScope scope) {
