@@ -10,6 +10,7 @@ import io.quorate.node.StorageNode;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.history.WriteMarks;
 import io.quorate.node.internal.peer.PeerRequestHandler;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.store.LocalStore;
@@ -46,6 +47,7 @@ final class JoinSource {
                 new NodeRing(config, new MemoryFacts(), env.wallMs()),
                 roster,
                 history,
+                new WriteMarks(engine.facts(), roster),
                 new ClusterIdentity(engine, roster, history),
                 () -> true,
                 env);
