@@ -130,7 +130,7 @@ final class Copy {
      * names can be compared. A new cluster may reuse the names, but it has rarely purged anything yet.
      */
     boolean mayBeOf(final @Nullable UUID history, final List<String> members) {
-        return origin.history() != null && history != null
+        return (origin.history() != null && history != null)
                 ? history.equals(origin.history())
                 : members.stream().anyMatch(member -> origin.ring().indexOf(member) >= 0);
     }
