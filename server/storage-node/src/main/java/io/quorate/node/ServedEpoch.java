@@ -8,6 +8,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -71,7 +72,7 @@ public final class ServedEpoch {
                 .filter(name -> name.equals(config.selfName())
                         ? origin.lacksData()
                         : store != null && !StoreRoster.knowsStoreOf(facts, name))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
         return HiddenKeys.arePossible(
                 served, members, config.ringState(0), config.placement(), emptyMembers, origin.writeQuorum());
     }

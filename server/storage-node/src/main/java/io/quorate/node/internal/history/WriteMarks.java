@@ -6,7 +6,7 @@ import io.quorate.ring.StoreRecord;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,7 @@ public final class WriteMarks {
     private final StoreRoster roster;
 
     /** By member, this one included. Those of peers may not be durable yet, which can only hide a copy. */
-    private final Map<String, Mark> marks = new ConcurrentHashMap<>();
+    private final Map<String, Mark> marks = new ConcurrentSkipListMap<>();
 
     /** The store and its mark as they were found. A peer may expose them only after the store has voted again. */
     private final StoreRecord opened;

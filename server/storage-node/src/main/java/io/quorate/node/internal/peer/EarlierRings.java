@@ -5,7 +5,7 @@ import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.ring.HiddenKeys;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +22,7 @@ final class EarlierRings {
     private final NodeConfig config;
 
     /** Building two rings takes too long to repeat it for each event. */
-    private final Map<Question, Boolean> verdicts = new HashMap<>();
+    private final Map<Question, Boolean> verdicts = new LinkedHashMap<>();
 
     EarlierRings(final NodeConfig config) {
         this.config = config;

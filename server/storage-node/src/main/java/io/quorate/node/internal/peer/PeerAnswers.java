@@ -12,6 +12,7 @@ import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.ring.PullPlan;
 import io.quorate.ring.StoreRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -228,7 +229,7 @@ public final class PeerAnswers {
         final boolean isFirst = latest.values().stream().noneMatch(other -> other.votes() && ring.isSameAs(other));
         return earlierRings.hidesKeysOf(
                 answer,
-                isFirst ? Set.of(roster.self().member()) : Set.of(),
+                isFirst ? Collections.singleton(roster.self().member()) : Collections.emptySet(),
                 history.get().writeQuorum());
     }
 
