@@ -60,6 +60,7 @@ final class Committer implements Runnable {
     private final DiskWatch stalls;
     private final DamageMark mark;
     private final StoreIdentity identity;
+    private final ProgressNotes progress;
     private final Consumer<String> onFailure;
 
     private final Object lock = new Object();
@@ -127,6 +128,7 @@ final class Committer implements Runnable {
         this.stalls = stalls;
         this.mark = mark;
         this.identity = identity;
+        this.progress = new ProgressNotes(database, identity);
         this.onFailure = onFailure;
         this.readAhead = readAhead;
         this.cache = new BatchCache(cache);
@@ -305,6 +307,11 @@ final class Committer implements Runnable {
             answerAll(batch, ReplicaListener.OVERLOADED, "the disk has failed");
             return;
         }
+        final String blockage = space.blockage();
+        if (blockage != null) {
+            refuseAllAsFull(batch, blockage);
+            return;
+        }
         final boolean hasSpace = room.begin();
         final long keys;
         try {
@@ -332,6 +339,9 @@ final class Committer implements Runnable {
             space.noteWritten(writes.getDataSize());
             commits++;
             commitCount = commits;
+            if (syncs) {
+                progress.afterWrite(writes.count());
+            }
         }
         final String lost = watch.glance();
         if (lost != null) {
@@ -365,7 +375,10 @@ final class Committer implements Runnable {
             hasUnsynced = !syncs;
         } catch (final RocksDBException e) {
             if (!WriteErrors.isSurelyNotWritten(e)) {
-                throw e;
+                if (!WriteErrors.isRefusedAppend(e) || watch.problem() != null) {
+                    throw e;
+                }
+                space.block(e);
             }
         } finally {
             cache.endWrites(batch, changed, isWritten);
@@ -374,12 +387,22 @@ final class Committer implements Runnable {
     }
 
     private void answerAsFull(final StoreBatch batch) throws RocksDBException {
+        final String blockage = space.blockage();
+        if (blockage != null) {
+            // The cause is unknown, and so is how much of this batch the log has taken.
+            answerAll(batch, ReplicaListener.MAYBE_APPLIED, blockage);
+            return;
+        }
         space.noteRefusal();
         final String problem = space.problem(Reserve.ALL);
         if (syncs && LogPadding.canComplete(writes)) {
             answerAll(batch, ReplicaListener.MAYBE_APPLIED, problem);
             return;
         }
+        refuseAllAsFull(batch, problem);
+    }
+
+    private static void refuseAllAsFull(final StoreBatch batch, final String problem) {
         for (int store = 0; store < batch.count(); store++) {
             refuseAsFull(batch, store, problem);
         }
@@ -563,9 +586,10 @@ final class Committer implements Runnable {
         if (lost != null) {
             return lost;
         }
-        return DamageMark.isDamage(cause)
+        return StoreErrors.isDamage(cause)
                 ? mark.stopped(cause)
-                : "its disk failed: " + cause.getMessage() + ": repair or replace the disk, then start the node again";
+                : "its disk failed: " + cause.getMessage()
+                        + ": check its quota and free space, or else repair or replace it; then start the node again";
     }
 
     /** Refuses everything from now on, and tells why. On any thread; only the first reason counts. */

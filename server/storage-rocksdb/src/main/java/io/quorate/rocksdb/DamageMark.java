@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,13 +28,6 @@ final class DamageMark {
 
     DamageMark(final Path folder) {
         this.file = folder.resolve(FILE);
-    }
-
-    /** Whether something has failed because a block is not what was written. */
-    static boolean isDamage(final Throwable problem) {
-        return problem instanceof RocksDBException e
-                && e.getStatus() != null
-                && e.getStatus().getCode() == Status.Code.Corruption;
     }
 
     boolean isSet() {

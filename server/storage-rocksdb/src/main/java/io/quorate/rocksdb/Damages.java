@@ -23,12 +23,17 @@ final class Damages {
             "its disk has failed a read. Check the disk, and restart this node. If it reports that once more, replace"
                     + " the disk: see docs/storage.md";
 
+    private static final String LOST_FILE =
+            "put the file back. Otherwise, once 'quorate ring' lets you stop this node, start it with an empty"
+                    + " directory, and it gets its keys from the other replicas: see docs/storage.md";
+
     private final Database database;
     private final DamageMark mark;
     private final AtomicLong count = new AtomicLong();
     private volatile @Nullable Throwable damagedBlock;
     private volatile boolean hasDamagedRecord;
     private volatile boolean hasFailedRead;
+    private volatile @Nullable String lostFile;
     private volatile boolean isContained;
 
     Damages(final Database database, final DamageMark mark) {
@@ -55,26 +60,32 @@ final class Damages {
 
     /** Notes why something could not be read, for {@link #contain}. */
     void note(final @Nullable Throwable problem) {
-        if (problem != null && DamageMark.isDamage(problem)) {
+        if (problem != null && StoreErrors.isDamage(problem)) {
             damagedBlock = problem;
         } else if (problem instanceof DamagedRecordException && !hasDamagedRecord) {
             hasDamagedRecord = true;
             LOG.error("the store is damaged: {}", DAMAGE);
-        } else if (isUnreadable(problem) && !hasFailedRead) {
+        } else if (StoreErrors.isFailedRead(problem) && !hasFailedRead) {
             hasFailedRead = true;
             LOG.error("the store may be damaged: {}", FAILED_READ);
         }
     }
 
-    /** A bad sector. Other errors of a read, such as too many open files, say nothing of the disk. RocksDB tells them apart only by text. */
-    private static boolean isUnreadable(final @Nullable Throwable problem) {
-        return problem instanceof RocksDBException
-                && String.valueOf(problem.getMessage()).contains("Input/output error");
+    /** Notes a file that the next start would miss; null once there is none, as after it was put back. */
+    void noteLostFile(final @Nullable String loss) {
+        if (loss != null && lostFile == null) {
+            LOG.error("the store is damaged: {}: {}", loss, LOST_FILE);
+        }
+        lostFile = loss;
     }
 
     /** What is damaged, and what to do; null if no damage is known. Does not wait for the disk. */
     @Nullable
     String damage() {
+        final String loss = lostFile;
+        if (loss != null) {
+            return loss + ": " + LOST_FILE;
+        }
         if (isContained || hasDamagedBlock() || hasDamagedRecord) {
             return DAMAGE;
         }

@@ -15,7 +15,6 @@ import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
-import org.rocksdb.Logger;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
@@ -50,6 +49,7 @@ final class Database implements AutoCloseable {
     private final LogSync logs;
     private final ReadOptions everywhere;
     private final ReadOptions cached;
+    private final ReadOptions uncached;
     private final WriteOptions synced;
     private final WriteOptions unsynced;
 
@@ -88,6 +88,7 @@ final class Database implements AutoCloseable {
         try {
             everywhere = own(new ReadOptions());
             cached = own(new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER));
+            uncached = own(new ReadOptions().setFillCache(false));
             synced = own(new WriteOptions().setSync(true));
             unsynced = own(new WriteOptions());
             final Options options = options(access);
@@ -133,7 +134,6 @@ final class Database implements AutoCloseable {
         final Options options = own(new Options());
         sizes.applyTo(options, memoryBytes);
         if (access == Access.READ_ONLY) {
-            // RocksDB's default logger would write a file into the folder.
             options.setLogger(own(new SilentLogger()));
         }
         return options.setCreateIfMissing(access == Access.CREATE)
@@ -178,6 +178,16 @@ final class Database implements AutoCloseable {
         return size("rocksdb.cur-size-all-mem-tables");
     }
 
+    /** {@return the changes in the write buffer that takes the next ones} */
+    long writeBufferEntries() {
+        return size("rocksdb.num-entries-active-mem-table");
+    }
+
+    /** {@return the number of the last change} */
+    long sequence() {
+        return db.getLatestSequenceNumber();
+    }
+
     private long size(final String property) {
         try {
             return db.getLongProperty(property);
@@ -194,6 +204,11 @@ final class Database implements AutoCloseable {
     /** Reads from memory only; what would need the disk ends as {@code Incomplete}. */
     ReadOptions cached() {
         return cached;
+    }
+
+    /** Reads that leave the block cache as it is. */
+    ReadOptions uncached() {
+        return uncached;
     }
 
     /** Writes that are synced before they can be read. */
@@ -285,10 +300,11 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** Moves everything to the sorted files, so that the next start has no log to read, and closes. */
-    void closeCleanly() throws RocksDBException {
+    /** Moves everything to the sorted files, so that the next start has no log to read, and closes. Returns the last change's number. */
+    long closeCleanly() throws RocksDBException {
         try {
             flush();
+            return sequence();
         } finally {
             close();
         }
@@ -302,18 +318,6 @@ final class Database implements AutoCloseable {
             } catch (final Exception e) {
                 throw new IllegalStateException("RocksDB cannot be closed", e);
             }
-        }
-    }
-
-    /** Drops what RocksDB says beside its answers. */
-    private static final class SilentLogger extends Logger {
-        SilentLogger() {
-            super(InfoLogLevel.FATAL_LEVEL);
-        }
-
-        @Override
-        protected void log(final InfoLogLevel level, final String message) {
-            // Errors come as exceptions too.
         }
     }
 

@@ -7,12 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Measures a store and its disk, and adds what was written since. Thread-safe; only measuring waits, for the file
  * system and for RocksDB's lock.
  */
 final class DiskSpace {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
     private static final long MIB = 1 << 20;
     private static final long SMALLEST_RESERVE_BYTES = 32 * MIB;
 
@@ -41,6 +46,7 @@ final class DiskSpace {
     private final AtomicLong measurementCount = new AtomicLong();
     private volatile Measured last = new Measured(new SpaceReading(0, 0, 0, 0, 0), 0);
     private volatile long refusesUntilCount;
+    private volatile @Nullable String blockage;
     private long borrowsFromBytes = Long.MAX_VALUE;
 
     DiskSpace(final Path folder, final Database database, final LongSupplier freeBytes, final long memoryBytes) {
@@ -123,6 +129,18 @@ final class DiskSpace {
         refusesUntilCount = measurementCount.get() + MEASUREMENTS_AFTER_REFUSAL;
     }
 
+    /** The disk has {@linkplain WriteErrors#isRefusedAppend refused a write for good}. Reads go on. */
+    void block(final RocksDBException cause) {
+        blockage = WriteErrors.refusal(folder, cause);
+        LOG.error("this store takes no more writes, because {}", blockage);
+    }
+
+    /** {@return why the store takes no writes before its next start, and what to do; null if it does} */
+    @Nullable
+    String blockage() {
+        return blockage;
+    }
+
     /** See {@link SpaceReading#roomBytes}. */
     long roomBytes(final Reserve reserve) {
         final Measured known = last;
@@ -154,7 +172,7 @@ final class DiskSpace {
     }
 
     private boolean hasRefused() {
-        return measurementCount.get() < refusesUntilCount;
+        return blockage != null || measurementCount.get() < refusesUntilCount;
     }
 
     private long writtenSince(final Measured known) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogSync {
     /** Other files that end in .log are somebody else's. */
-    private static final Pattern LOG_NAME = Pattern.compile("\\d+\\.log");
+    private static final Pattern LOG_NAME = Pattern.compile("\\d{1,18}\\.log");
 
     private final Path database;
     /** The newest log at the last sync. What was written since then is in it or in later ones. */
@@ -35,12 +35,13 @@ final class LogSync {
         try (Stream<Path> all = Files.list(database)) {
             return all.filter(file ->
                             LOG_NAME.matcher(file.getFileName().toString()).matches())
-                    // By number: names have six digits, and more once those are used up.
-                    .sorted(Comparator.comparingInt(
-                                    (Path file) -> file.toString().length())
-                            .thenComparing(Comparator.naturalOrder()))
+                    .sorted(Comparator.comparingLong(LogSync::numberOf))
                     .toList();
         }
+    }
+
+    static long numberOf(final Path log) {
+        return Long.parseLong(log.getFileName().toString().replace(".log", ""));
     }
 
     /** Makes all that was written before durable. */

@@ -4,26 +4,21 @@ import io.quorate.node.StoreRefusedException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.rocksdb.NativeLibraryLoader;
 
 /**
  * Loads RocksDB's native library, by a copy that is deleted at once. RocksDB itself would leave 15 MB behind whenever the process is killed.
  *
- * <p><b>Threads.</b> Any. <b>Errors.</b> {@link StoreRefusedException} that names the one thing to change; the disk is not to blame.
+ * <p><b>Threads.</b> Any. <b>Errors.</b> {@link StoreRefusedException} that names what to change; the disk is not to blame.
  */
 final class NativeLibrary {
     /** RocksDB's own way to name a folder for the copy. */
     private static final String FOLDER_VARIABLE = "ROCKSDB_SHAREDLIB_DIR";
-
-    /** How the loaders of glibc, musl and macOS say that code may not run from where it is. */
-    private static final Pattern MAY_NOT_RUN =
-            Pattern.compile("failed to map segment|Operation not permitted|Permission denied|mmap");
 
     private static final String NOT_IN_JAR = " was not found inside JAR";
 
@@ -54,24 +49,32 @@ final class NativeLibrary {
 
     /** Loads it from the first place that allows it. */
     static void load(final List<String> places, final Loader loader) throws StoreRefusedException {
-        final StoreRefusedException nowhere = new StoreRefusedException("RocksDB's native library can run from none of "
-                + String.join(", ", places) + ": set " + FOLDER_VARIABLE
-                + " to a directory that this user may write to, has 20 MB free, and is not mounted noexec");
+        final List<Throwable> faults = new ArrayList<>();
         for (final String place : places) {
             try {
                 loadFrom(Path.of(place), loader);
                 return;
-            } catch (final IOException | InvalidPathException e) {
-                nowhere.addSuppressed(e);
-            } catch (final RuntimeException | LinkageError e) {
-                requireFaultOfThePlace(e);
-                nowhere.addSuppressed(e);
+            } catch (final IOException | RuntimeException | LinkageError e) {
+                requireLibraryInJar(e);
+                faults.add(e);
             }
         }
+        // Only the system's translated text tells a place that forbids code from a library that is missing.
+        final String ofSystem = faults.stream()
+                .filter(LinkageError.class::isInstance)
+                .map(fault ->
+                        ". If one of them is such a directory, install the library that it lacks, usually libstdc++: the system says "
+                                + fault.getMessage())
+                .findFirst()
+                .orElse("");
+        final StoreRefusedException nowhere = new StoreRefusedException("RocksDB's native library can run from none of "
+                + String.join(", ", places) + ": set " + FOLDER_VARIABLE
+                + " to a directory that this user may write to, has 20 MB free, and is not mounted noexec" + ofSystem);
+        faults.forEach(nowhere::addSuppressed);
         throw nowhere;
     }
 
-    private static void requireFaultOfThePlace(final Throwable fault) throws StoreRefusedException {
+    private static void requireLibraryInJar(final Throwable fault) throws StoreRefusedException {
         final String message = Objects.requireNonNullElse(fault.getMessage(), String.valueOf(fault.getCause()));
         if (message.contains(NOT_IN_JAR)) {
             final String library = message.substring(0, message.indexOf(NOT_IN_JAR));
@@ -81,12 +84,6 @@ final class NativeLibrary {
                                     ? "use a system with glibc instead of musl (Alpine), or rocksdbjni with the classifier"
                                             + " linux64-musl, which a build on Alpine takes"
                                     : "build on this system, or use rocksdbjni without a classifier, which has all libraries"),
-                    fault);
-        }
-        if (fault instanceof LinkageError && !MAY_NOT_RUN.matcher(message).find()) {
-            throw new StoreRefusedException(
-                    "RocksDB's native library does not run on this system (" + message
-                            + "): install the library that it lacks, usually libstdc++",
                     fault);
         }
     }

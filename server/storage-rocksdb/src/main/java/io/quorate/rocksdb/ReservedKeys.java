@@ -30,37 +30,30 @@ final class ReservedKeys {
      * @return the places of those that were deleted
      * @throws StoreRefusedException if another one has a value, and the last release could read it
      */
-    static List<byte[]> requireDeleted(final StoreFolder folder, final NodeConfig config, final long memoryBytes)
+    static List<byte[]> requireDeleted(final StoreFolder folder, final Database database, final NodeConfig config)
             throws IOException {
         final List<byte[]> places = new ArrayList<>();
         if (folder.identity().areNamesChecked()) {
             return places;
         }
         LOG.info("checking the names of the keys in {}", folder.path());
-        try (Database database = Database.open(folder.database(), Database.Access.READ_ONLY, memoryBytes)) {
-            final RocksReader reader = RocksReader.of(folder, database);
-            try {
-                reader.seek(new byte[0], (first, last, problem) -> {
-                    // A node with a damaged block still serves its other keys.
-                    LOG.warn("not all names in {} can be checked: {}", folder.path(), problem);
-                    folder.identity().noteUnreadNames();
-                });
-                for (PeerEntry entry = reader.next(); entry != null; entry = reader.next()) {
-                    final byte[] key = entry.key();
-                    if (AtomicNames.isReserved(key, 0, key.length)
-                            && reader.isMisplaced(config.placement().hash().hash(key, 0, key.length))) {
-                        if (entry.tombstone()) {
-                            places.add(RingPlace.of(reader.token(), key, key.length));
-                        } else {
-                            refuseOrWarn(folder, key);
-                        }
+        try (RocksReader reader = RocksReader.of(folder, database)) {
+            reader.seek(new byte[0], (first, last, problem) -> {
+                // A node with a damaged block still serves its other keys.
+                LOG.warn("not all names in {} can be checked: {}", folder.path(), problem);
+                folder.identity().noteUnreadNames();
+            });
+            for (PeerEntry entry = reader.next(); entry != null; entry = reader.next()) {
+                final byte[] key = entry.key();
+                if (AtomicNames.isReserved(key, 0, key.length)
+                        && reader.isMisplaced(config.placement().hash().hash(key, 0, key.length))) {
+                    if (entry.tombstone()) {
+                        places.add(RingPlace.of(reader.token(), key, key.length));
+                    } else {
+                        refuseOrWarn(folder, key);
                     }
                 }
-            } finally {
-                reader.closeIterator();
             }
-        } catch (final RocksDBException e) {
-            throw StoreFolder.cannotOpen(folder.path(), e);
         }
         return places;
     }

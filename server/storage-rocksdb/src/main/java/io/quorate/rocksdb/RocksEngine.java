@@ -42,6 +42,7 @@ final class RocksEngine implements StorageEngine {
     private static final long CLOSE_TIMEOUT_MS = 30_000;
     private static final long COPY_REQUESTS_MS = 250;
     private static final long WATCH_MS = 250;
+    private static final long FILES_MS = 2_000;
     private static final int KEEPERS = 3;
 
     private final StoreFolder folder;
@@ -128,6 +129,7 @@ final class RocksEngine implements StorageEngine {
         }
         stallTimer.scheduleWithFixedDelay(stalls::tick, DiskWatch.TICK_MS, DiskWatch.TICK_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(this::lookAfterFolder, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
+        keeper.scheduleWithFixedDelay(this::lookAfterFiles, FILES_MS, FILES_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(
                 () -> copyAsRequested(env), COPY_REQUESTS_MS, COPY_REQUESTS_MS, TimeUnit.MILLISECONDS);
     }
@@ -337,12 +339,12 @@ final class RocksEngine implements StorageEngine {
         return space.allowedBytes();
     }
 
-    /** A store that has failed counts as stalled. A node inside an application keeps running with it. */
+    /** A store that has failed, or takes no more writes, counts as stalled. A node inside an application keeps running with it. */
     @Override
     public StoreCondition condition() {
         final String failure = committer.failure();
-        return new StoreCondition(
-                failure != null ? "it has stopped, because " + failure : stalls.stall(), damages.damage());
+        final String refusal = failure != null ? "it has stopped, because " + failure : space.blockage();
+        return new StoreCondition(refusal != null ? refusal : stalls.stall(), damages.damage());
     }
 
     @Override
@@ -419,9 +421,11 @@ final class RocksEngine implements StorageEngine {
         }
         try {
             damages.contain();
-            database.closeCleanly();
+            folder.identity().noteProgress(database.closeCleanly(), true);
         } catch (final RocksDBException e) {
             LOG.error("the last stores could not be moved to the sorted files; they are in the log", e);
+        } catch (final IOException e) {
+            LOG.warn("the clean stop could not be noted, so the next start needs the log", e);
         } finally {
             folder.close();
         }
@@ -450,6 +454,20 @@ final class RocksEngine implements StorageEngine {
             } catch (final Throwable e) {
                 // An uncaught exception would cancel this periodic task.
                 LOG.warn("the directory of the store cannot be looked at", e);
+            } finally {
+                users.leave();
+            }
+        }
+    }
+
+    private void lookAfterFiles() {
+        if (!committer.isFailed() && users.enter()) {
+            try {
+                damages.noteLostFile(FileWatch.lossIn(folder.database(), database.db()));
+            } catch (final Throwable e) {
+                // Too many open files, for example, say nothing of the store. An uncaught exception would cancel this
+                // periodic task.
+                LOG.debug("the files of the store cannot be looked at", e);
             } finally {
                 users.leave();
             }

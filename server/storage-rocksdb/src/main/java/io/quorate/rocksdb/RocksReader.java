@@ -8,31 +8,26 @@ import io.quorate.transport.ReplicaReply;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads the records of a folder without changing it. */
 final class RocksReader implements StoreReader {
-    private static final Logger LOG = LoggerFactory.getLogger(RocksReader.class);
     /** Little, since the backups of all members are open at once, and each block is read once. */
     private static final long MEMORY_BYTES = 32L << 20;
 
     private static final long LAST_TOKEN = -1;
 
     private final StoreFolder folder;
-    private final Database database;
-    private final ReadOptions options;
-    private final StoreLabel label;
-    /** Why keys may be missing anywhere. */
-    private final List<String> losses = new ArrayList<>();
+    /** Null if nothing can be read. */
+    private final @Nullable Database database;
+    /** Null if the caller closes folder and database. */
+    private final @Nullable StoreProof proof;
 
+    private final StoreLabel label;
     private final StoredRecord record = new StoredRecord();
     private DamageListener listener = (first, last, problem) -> {};
     /** Null at the end. */
@@ -40,54 +35,37 @@ final class RocksReader implements StoreReader {
     /** All tokens below it have been read. */
     private long token;
 
-    private RocksReader(final StoreFolder folder, final Database database) {
+    private RocksReader(final StoreFolder folder, final @Nullable Database database, final @Nullable StoreProof proof) {
         this.folder = folder;
         this.database = database;
-        this.options = database.own(new ReadOptions().setFillCache(false));
+        this.proof = proof;
         this.label = StoreLabels.of(folder.path(), folder.identity());
     }
 
+    /** Reads whatever a store has left, also one that no node would start from. */
     static RocksReader open(final Path path) throws IOException {
         final StoreFolder folder = StoreFolder.openUnused(path);
-        RocksReader reader = null;
-        boolean ok = false;
+        StoreProof proof = null;
         try {
-            reader = new RocksReader(folder, Database.open(folder.database(), Database.Access.READ_ONLY, MEMORY_BYTES));
-            reader.findLosses();
-            ok = true;
-            return reader;
-        } catch (final RocksDBException e) {
-            throw StoreFolder.cannotOpen(path, e);
-        } finally {
-            if (!ok && reader != null) {
-                reader.close();
-            } else if (!ok) {
-                folder.close();
+            proof = folder.prove(MEMORY_BYTES);
+            return new RocksReader(folder, proof.salvage(), proof);
+        } catch (final IOException | RuntimeException e) {
+            if (proof != null) {
+                proof.close();
             }
+            folder.close();
+            throw e;
         }
     }
 
-    /** Reads a folder that the caller has opened. The caller closes folder and database, after {@link #closeIterator}. */
+    /** Reads a folder that the caller has opened. The caller closes folder and database, after this reader. */
     static RocksReader of(final StoreFolder folder, final Database database) {
-        return new RocksReader(folder, database);
+        return new RocksReader(folder, database, null);
     }
 
     /** The token under which the last record is stored. */
     long token() {
         return token;
-    }
-
-    private void findLosses() throws IOException {
-        folder.checkLogs(losses::add);
-        try {
-            final long boots = StoreSummary.read(database.db()).bootCount();
-            if (boots < folder.identity().bootCount()) {
-                losses.add("its database is from start " + boots + " of the node, older than " + StoreIdentity.FILE);
-            }
-        } catch (final RocksDBException | DamagedRecordException e) {
-            // The keys that share its block are reported when they are read.
-            LOG.debug("the count of starts in {} cannot be read", folder.path(), e);
-        }
     }
 
     @Override
@@ -98,9 +76,12 @@ final class RocksReader implements StoreReader {
     @Override
     public void seek(final byte[] start, final DamageListener newListener) {
         listener = newListener;
-        losses.forEach(loss -> listener.onDamage(0, LAST_TOKEN, loss));
-        final byte[] place = start.length < Long.BYTES ? Arrays.copyOf(start, Long.BYTES) : start;
-        moveTo(place);
+        if (proof != null) {
+            proof.losses().forEach(loss -> listener.onDamage(0, LAST_TOKEN, loss));
+        }
+        if (database != null) {
+            moveTo(start.length < Long.BYTES ? Arrays.copyOf(start, Long.BYTES) : start);
+        }
     }
 
     @Override
@@ -143,7 +124,7 @@ final class RocksReader implements StoreReader {
             ended.status();
             closeIterator();
         } catch (final RocksDBException e) {
-            if (!DamageMark.isDamage(e)) {
+            if (!StoreErrors.isDamage(e)) {
                 throw new IOException(folder.path() + " cannot be read: " + e.getMessage(), e);
             }
             final long last = lastDamagedToken();
@@ -181,7 +162,7 @@ final class RocksReader implements StoreReader {
     }
 
     private boolean isReadable(final long from) {
-        try (RocksIterator probe = database.db().newIterator(options)) {
+        try (RocksIterator probe = newIterator()) {
             probe.seek(RingPlace.of(from));
             probe.status();
             return true;
@@ -193,16 +174,21 @@ final class RocksReader implements StoreReader {
     private void moveTo(final byte[] place) {
         closeIterator();
         token = tokenOf(place);
-        final RocksIterator moved = database.db().newIterator(options);
+        final RocksIterator moved = newIterator();
         moved.seek(place);
         at = moved;
+    }
+
+    private RocksIterator newIterator() {
+        final Database open = Objects.requireNonNull(database, "only a database has keys");
+        return open.db().newIterator(open.uncached());
     }
 
     private static long tokenOf(final byte[] place) {
         return ByteBuffer.wrap(place).getLong();
     }
 
-    void closeIterator() {
+    private void closeIterator() {
         if (at != null) {
             at.close();
             at = null;
@@ -212,7 +198,9 @@ final class RocksReader implements StoreReader {
     @Override
     public void close() {
         closeIterator();
-        database.close();
-        folder.close();
+        if (proof != null) {
+            proof.close();
+            folder.close();
+        }
     }
 }

@@ -72,18 +72,20 @@ final class StoreBackup {
             throws IOException {
         final StoreIdentity identity = folder.identity();
         requirePossible(folder.path(), identity, target);
+        NativePaths.requireWritable(target);
         fill(target, () -> {
             for (int tries = 0; tries < TRIES; tries++) {
                 final StoreOrigin before = StoreOrigin.of(identity);
                 requireVote(folder.path(), identity);
                 final long timeMs = env.wallMs();
+                final long sequence = database.sequence();
                 copy(database, target);
                 // The later facts, since the copy may lack tombstones that were purged meanwhile.
                 final Map<String, String> facts = StoreOrigin.factsOfBackup(identity);
                 // If the store's cluster, ring or completeness changed during the copy, it is unknown which facts
                 // describe the copied data.
                 if (before.hasSameKeysAs(StoreOrigin.of(identity))) {
-                    identity.writeCopy(target, facts, OptionalLong.of(timeMs));
+                    identity.writeCopy(target, facts, OptionalLong.of(timeMs), sequence);
                     return;
                 }
                 StoreFolder.deleteAll(target.resolve(StoreFolder.DATABASE));
@@ -97,11 +99,14 @@ final class StoreBackup {
     static void ofUnused(final StoreFolder folder, final Path target) throws IOException {
         final StoreIdentity identity = folder.identity();
         requirePossible(folder.path(), identity, target);
-        folder.requireUsable(DiskOptions.DEFAULT_MEMORY_BYTES);
+        final long sequence;
+        try (StoreProof proof = folder.prove(DiskOptions.DEFAULT_MEMORY_BYTES)) {
+            sequence = proof.requireWhole().sequence();
+        }
         fill(target, () -> {
             copyFiles(folder.database(), target);
             // Only a backup knows its time. Files are younger than their data if they were copied, or opened since.
-            identity.writeCopy(target, StoreOrigin.factsOfBackup(identity), identity.backupTimeMs());
+            identity.writeCopy(target, StoreOrigin.factsOfBackup(identity), identity.backupTimeMs(), sequence);
         });
     }
 

@@ -5,13 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.function.Consumer;
-import org.rocksdb.LiveFileMetaData;
-import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.SstFileReader;
 
 /** Reads everything in a store and tells what is damaged. One thread. */
 final class StoreCheck {
@@ -30,46 +25,24 @@ final class StoreCheck {
 
     /** {@return the number of keys that are whole} */
     long run() throws IOException {
-        folder.checkLogs(problems);
-        try (Database database =
-                Database.open(folder.database(), Database.Access.READ_ONLY, DiskOptions.DEFAULT_MEMORY_BYTES)) {
-            checkFiles(database.db());
-            checkRecords(database);
-        } catch (final RocksDBException e) {
-            problems.accept("the database cannot be opened: " + e.getMessage());
+        try (StoreProof proof = folder.prove(DiskOptions.DEFAULT_MEMORY_BYTES)) {
+            proof.losses().forEach(problems);
+            // File by file, since a scan ends at the first damaged one.
+            proof.verifyTables(true).forEach(problems);
+            final String unreadSummary = proof.unreadSummary();
+            final Database database = proof.database();
+            if (unreadSummary != null) {
+                problems.accept(unreadSummary);
+            } else if (database != null) {
+                checkRecords(proof, database);
+            }
         }
         return keys;
     }
 
-    /** File by file, since a scan ends at the first damaged one. */
-    private void checkFiles(final RocksDB db) {
-        for (final LiveFileMetaData file : db.getLiveFilesMetaData()) {
-            final String path = file.path() + file.fileName();
-            try (Options options = new Options();
-                    SstFileReader reader = new SstFileReader(options)) {
-                reader.open(path);
-                reader.verifyChecksum();
-            } catch (final RocksDBException e) {
-                problems.accept(path + ": " + e.getMessage());
-            }
-        }
-    }
-
-    private void checkRecords(final Database database) throws RocksDBException {
+    private void checkRecords(final StoreProof proof, final Database database) throws IOException {
         final StoredRecord record = new StoredRecord();
-        final long expected;
-        try {
-            final StoreSummary summary = StoreSummary.read(database.db());
-            expected = summary.keyCount();
-            if (summary.bootCount() < folder.identity().bootCount()) {
-                problems.accept(StoreFolder.olderThanIdentity(folder.path(), summary.bootCount()));
-            }
-        } catch (final DamagedRecordException e) {
-            problems.accept("the record " + e.getMessage());
-            return;
-        }
-        try (ReadOptions options = new ReadOptions().setFillCache(false);
-                RocksIterator at = database.db().newIterator(options)) {
+        try (RocksIterator at = database.db().newIterator(database.uncached())) {
             for (at.seek(new byte[Long.BYTES]); at.isValid(); at.next()) {
                 final byte[] place = at.key();
                 try {
@@ -81,10 +54,10 @@ final class StoreCheck {
             }
             at.status();
         } catch (final RocksDBException e) {
-            problems.accept("the keys behind the " + keys + " read cannot be read: " + e.getMessage());
+            problems.accept("the keys behind the " + keys + " read cannot be read: " + proof.damageIn(e));
         }
-        if (!isDamaged && keys != expected) {
-            problems.accept("there are " + keys + " keys, but " + expected + " were counted");
+        if (!isDamaged && keys != proof.keyCount()) {
+            problems.accept("there are " + keys + " keys, but " + proof.keyCount() + " were counted");
         }
     }
 }

@@ -8,14 +8,12 @@ import io.quorate.time.Env;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +53,7 @@ final class StoreFolder implements AutoCloseable {
      * @throws StoreRefusedException if it is not this node's
      */
     static StoreFolder open(final Path path, final NodeConfig config, final Env env) throws IOException {
+        NativePaths.requireWritable(path);
         if (isUnused(path) && !Files.exists(path)) {
             OwnerOnly.createFolder(path);
         }
@@ -169,78 +168,23 @@ final class StoreFolder implements AutoCloseable {
             deleteAll(database);
             OwnerOnly.createFolder(database);
         } else {
-            requireUsable(memoryBytes);
-            deadReservedKeys = ReservedKeys.requireDeleted(this, config, memoryBytes);
+            try (StoreProof proof = prove(memoryBytes)) {
+                deadReservedKeys = ReservedKeys.requireDeleted(this, proof.requireWhole(), config);
+                proof.cutOffTornEdit();
+            }
         }
         final Database.Access existing = damageMark().isSet() ? Database.Access.OPEN_DAMAGED : Database.Access.OPEN;
         try {
             return Database.open(
                     database, isNew ? Database.Access.CREATE : existing, memoryBytes, freeBytes.getAsLong());
         } catch (final RocksDBException e) {
-            throw cannotOpen(path, e);
+            throw StoreErrors.cannotUse(path, e);
         }
     }
 
-    /** Refuses a store that no node could start from. Changes nothing. */
-    void requireUsable(final long memoryBytes) throws IOException {
-        final List<String> damages = new ArrayList<>();
-        checkLogs(damages::add);
-        if (!damages.isEmpty()) {
-            throw damaged(path, damages.get(0), null);
-        }
-        checkFiles(memoryBytes);
-    }
-
-    /** Read-only first: RocksDB replaces files as it opens, also in a folder that is then refused. */
-    private void checkFiles(final long memoryBytes) throws IOException {
-        if (!Files.isDirectory(database())) {
-            throw damaged(path, database() + " is missing", null);
-        }
-        try (Database unchanged = Database.open(database(), Database.Access.READ_ONLY, memoryBytes)) {
-            final long boots = StoreSummary.read(unchanged.db()).bootCount();
-            if (boots < identity.bootCount()) {
-                throw new StoreRefusedException(olderThanIdentity(path, boots));
-            }
-        } catch (final RocksDBException e) {
-            throw cannotOpen(path, e);
-        } catch (final DamagedRecordException e) {
-            throw damaged(path, "the record " + e.getMessage(), e);
-        }
-    }
-
-    /** What to say about a database that does not open. To open one takes space, and a full disk is no damage. */
-    static IOException cannotOpen(final Path path, final RocksDBException e) {
-        final String what = String.valueOf(e.getMessage());
-        // Match the message, because RocksDB's status is "corruption" even for a file that it cannot open.
-        if (what.contains("Permission denied") || what.contains("Too many open files")) {
-            return new IOException(
-                    path + " cannot be opened: " + what + "; check the owner of its files, and 'ulimit -n'", e);
-        }
-        return WriteErrors.isDiskFull(e) ? diskFails(path, e) : damaged(path, what, e);
-    }
-
-    private static IOException diskFails(final Path path, final RocksDBException e) {
-        return new IOException(
-                "the disk of " + path
-                        + (WriteErrors.isDiskFull(e)
-                                ? " is full: free some space, then start the node again"
-                                : " fails: " + e.getMessage()),
-                e);
-    }
-
-    private static StoreRefusedException damaged(final Path path, final String what, final @Nullable Exception cause) {
-        return new StoreRefusedException(
-                path + " is damaged: " + what
-                        + "; see 'quorate node check', restore a backup, or start with an empty directory",
-                cause);
-    }
-
-    /** Tells of damage that RocksDB would take for the work of a crash. */
-    void checkLogs(final Consumer<String> problems) throws IOException {
-        // In the other modes a crash may lose a write and keep a later one.
-        if (identity.wasAlwaysSynced() && Files.isDirectory(database())) {
-            WriteAheadLogs.check(database(), problems);
-        }
+    /** Changes nothing, whereas RocksDB deletes and replaces files as it opens. */
+    StoreProof prove(final long memoryBytes) throws IOException {
+        return StoreProof.of(path, identity, memoryBytes);
     }
 
     /**
@@ -255,23 +199,18 @@ final class StoreFolder implements AutoCloseable {
             final long boots = identity.bootCount() == 0 ? 1 : before.bootCount() + 1;
             final StoreSummary now = new StoreSummary(boots, before.keyCount());
             now.write(database);
-            identity.countBoot(now.bootCount(), alwaysSyncs);
+            identity.countBoot(now.bootCount(), database.sequence(), alwaysSyncs);
             Objects.requireNonNull(lock, "a node locks its directory").sign();
             return now;
         } catch (final RocksDBException e) {
-            if (DamageMark.isDamage(e)) {
+            if (StoreErrors.isDamage(e)) {
                 // A compaction has hit damage before this write.
                 throw new IOException(damageMark().stopped(e), e);
             }
-            throw diskFails(path, e);
+            throw StoreErrors.cannotUse(path, e);
         } catch (final DamagedRecordException e) {
-            throw damaged(path, "the record " + e.getMessage(), e);
+            throw StoreErrors.damaged(path, "the record " + e.getMessage(), e);
         }
-    }
-
-    static String olderThanIdentity(final Path path, final long boots) {
-        return path.resolve(DATABASE) + " is from start " + boots + " of the node, older than " + StoreIdentity.FILE
-                + " beside it: files are missing or were replaced; restore a backup, or start with an empty directory";
     }
 
     DamageMark damageMark() {

@@ -51,6 +51,8 @@ final class StoreIdentity implements StoreFacts {
     /** The last start that knew all names to be checked. Earlier releases count starts without it. */
     private static final String NAMES_CHECKED = FACT + "names-checked";
 
+    private static final String PROGRESS = FACT + "reached";
+
     private static final String CHECKSUM = "checksum=";
     private static final Pattern FACT_NAME = Pattern.compile("[A-Za-z0-9.-]{1,100}");
     private static final boolean CAN_SYNC_FOLDERS =
@@ -89,13 +91,16 @@ final class StoreIdentity implements StoreFacts {
      *
      * @param facts all the facts that it gets
      * @param timeMs when its store had this data, in milliseconds since 1970; empty if nobody knows
+     * @param sequence the number of a change that it has
      */
-    synchronized void writeCopy(final Path target, final Map<String, String> facts, final OptionalLong timeMs)
+    synchronized void writeCopy(
+            final Path target, final Map<String, String> facts, final OptionalLong timeMs, final long sequence)
             throws IOException {
         final Map<String, String> copied = new TreeMap<>(lines);
         copied.keySet().removeIf(key -> key.startsWith(FACT));
         facts.forEach((name, value) -> copied.put(FACT + name, value));
         timeMs.ifPresent(ms -> copied.put(BACKUP_TIME, Long.toString(ms)));
+        copied.put(PROGRESS, new Progress(0, sequence, true).text());
         copied.remove(STORE);
         copied.put(BOOTS, "0");
         new StoreIdentity(target, copied).write();
@@ -116,7 +121,8 @@ final class StoreIdentity implements StoreFacts {
         if (!Files.exists(file)) {
             return null;
         }
-        final String text = Files.readString(file, StandardCharsets.UTF_8);
+        // Bytes that are no UTF-8 fail the checksum.
+        final String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         final int last = text.lastIndexOf(CHECKSUM);
         final Map<String, String> lines = new TreeMap<>();
         text.substring(0, Math.max(0, last))
@@ -227,12 +233,23 @@ final class StoreIdentity implements StoreFacts {
     }
 
     /** Counts a start. When this returns, the new count is durable. */
-    synchronized void countBoot(final long count, final boolean alwaysSyncs) throws IOException {
+    synchronized void countBoot(final long count, final long sequence, final boolean alwaysSyncs) throws IOException {
         lines.put(BOOTS, Long.toString(count));
         if (!hasUnreadNames) {
             lines.put(NAMES_CHECKED, Long.toString(count));
         }
         lines.put(ALWAYS_SYNCED, Boolean.toString(alwaysSyncs));
+        noteProgress(sequence, false);
+    }
+
+    Progress progress() {
+        final String text = line(PROGRESS);
+        return text.isEmpty() ? Progress.UNKNOWN : Progress.parse(text);
+    }
+
+    /** Remembers how far the database has come, which must be durable there. When this returns, it is durable here too. */
+    synchronized void noteProgress(final long sequence, final boolean isFinal) throws IOException {
+        lines.put(PROGRESS, new Progress(bootCount(), sequence, isFinal).text());
         write();
     }
 

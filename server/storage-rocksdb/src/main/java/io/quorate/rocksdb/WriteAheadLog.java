@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
@@ -58,6 +60,20 @@ final class WriteAheadLog {
             log.damage(log.writeAt);
         }
         return log;
+    }
+
+    /** Adds a write that is far shorter than a block to a file whose writes are whole. */
+    static void append(final Path file, final byte[] write) throws IOException {
+        final int left = BLOCK_BYTES - (int) (Files.size(file) % BLOCK_BYTES);
+        // RocksDB skips zeros at the end of a block.
+        final int at = left < HEADER_BYTES + write.length ? left : 0;
+        final ByteBuffer fragment =
+                ByteBuffer.allocate(at + HEADER_BYTES + write.length).order(ByteOrder.LITTLE_ENDIAN);
+        fragment.putShort(at + LENGTH_AT, (short) write.length)
+                .put(at + TYPE_AT, (byte) WHOLE)
+                .put(at + HEADER_BYTES, write)
+                .putInt(at, checksum(fragment.array(), at + TYPE_AT, 1 + write.length));
+        Files.write(file, fragment.array(), StandardOpenOption.APPEND);
     }
 
     Path file() {
@@ -121,11 +137,14 @@ final class WriteAheadLog {
             head.clear();
         }
         head.put(bytes, from, Math.min(length, head.remaining()));
-        if ((type == WHOLE || type == LAST) && !head.hasRemaining()) {
-            final long number = head.getLong(0);
-            firstNumber = firstNumber < 0 ? number : firstNumber;
-            endNumber = number + head.getInt(Long.BYTES);
+        if (type == WHOLE || type == LAST) {
             writeAt = -1;
+            // The edits of a manifest may be shorter, and have no numbers.
+            if (!head.hasRemaining()) {
+                final long number = head.getLong(0);
+                firstNumber = firstNumber < 0 ? number : firstNumber;
+                endNumber = number + head.getInt(Long.BYTES);
+            }
         }
     }
 

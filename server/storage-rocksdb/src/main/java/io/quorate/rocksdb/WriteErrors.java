@@ -1,5 +1,6 @@
 package io.quorate.rocksdb;
 
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -19,10 +20,25 @@ final class WriteErrors {
     private static final Pattern NOT_WRITTEN = Pattern.compile(
             "While appending to file|While open a file for appending|(\\d\\.sst|\\d\\.dbtmp|MANIFEST-\\d+): ");
 
+    private static final Pattern APPEND = Pattern.compile("While appending to file|While open a file for appending");
+
     private WriteErrors() {}
 
     static boolean isDiskFull(final RocksDBException e) {
         return e.getStatus() != null && e.getStatus().getSubCode() == Status.SubCode.NoSpace;
+    }
+
+    /** Whether a file could not grow, as at a quota. Unless the disk is full, RocksDB then takes no write until it is opened again. */
+    static boolean isRefusedAppend(final RocksDBException e) {
+        return StoreErrors.isOfEnvironment(e)
+                && APPEND.matcher(String.valueOf(e.getMessage())).find();
+    }
+
+    /** Cause and advice for a {@linkplain #isRefusedAppend refused append}. RocksDB has no code for a quota. */
+    static String refusal(final Path folder, final RocksDBException e) {
+        return "the disk of " + folder + " is full for this account, or takes no writes (" + e.getMessage()
+                + "): raise the quota, free some space, or check the disk and the owner of the files; then start the"
+                + " node again";
     }
 
     static boolean isSurelyNotWritten(final RocksDBException e) {

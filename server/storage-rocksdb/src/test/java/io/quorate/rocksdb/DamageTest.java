@@ -9,7 +9,6 @@ import io.quorate.node.StoreRefusedException;
 import io.quorate.node.SyncMode;
 import io.quorate.testkit.SeededRandom;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +129,7 @@ class DamageTest {
 
     private static List<String> problemsOfLogs(final Path database) throws IOException {
         final List<String> problems = new ArrayList<>();
-        WriteAheadLogs.check(database, problems::add);
+        WriteAheadLogs.check(LogSync.logsOf(database), 1, true, problems::add);
         return problems;
     }
 
@@ -181,12 +180,9 @@ class DamageTest {
     void shouldRefuseARepeatedStoreWhenTheRecentCopyOnDiskIsDamaged() throws Exception {
         final Path data = temp.resolve("data");
         final String marked = "0vK2xQ9pZ";
-        try (Stores store = Stores.open(data);
-                FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
+        try (Stores store = Stores.open(data)) {
             store.store("k", marked, 1);
-            final Field database = RocksEngine.class.getDeclaredField("database");
-            database.setAccessible(true);
-            ((Database) database.get(store.engine)).db().flush(flush);
+            store.database().flush();
             final Path sorted = Stores.newest(data, ".sst");
             Stores.flip(
                     sorted,

@@ -156,13 +156,13 @@ class LogPaddingTest {
             // RocksDB cuts the zeros off when it closes a log, but a crash may come first.
             Files.write(oldestLog(killed), padded);
         }
-        assertEquals(List.of(), problemsOf(killed));
+        assertEquals(List.of(), problemsOf(killed, 1));
 
         final byte[] bytes = Files.readAllBytes(oldestLog(killed));
         final int end = Stores.endOfWrites(oldestLog(killed));
         Arrays.fill(bytes, end / 2, end, (byte) 0);
         Files.write(oldestLog(killed), bytes);
-        assertEquals(1, problemsOf(killed).size());
+        assertEquals(1, problemsOf(killed, 1).size());
     }
 
     /** A copy that went on into the zeros could find later writes behind them. */
@@ -192,7 +192,7 @@ class LogPaddingTest {
             }
             for (int i = 0; i < 10; i++) {
                 final Path copy = temp.resolve("copy-" + i);
-                assertEquals(List.of(), problemsOf(copy));
+                assertEquals(List.of(), problemsOf(copy, Catalog.read(copy).flushedSequence() + 1));
                 final List<Path> logs = LogSync.logsOf(copy);
                 if (!logs.isEmpty()) {
                     final Path newest = logs.get(logs.size() - 1);
@@ -277,9 +277,9 @@ class LogPaddingTest {
         return LogSync.logsOf(database).get(0);
     }
 
-    private static List<String> problemsOf(final Path database) throws IOException {
+    private static List<String> problemsOf(final Path database, final long firstNumber) throws IOException {
         final List<String> problems = new ArrayList<>();
-        WriteAheadLogs.check(database, problems::add);
+        WriteAheadLogs.check(LogSync.logsOf(database), firstNumber, true, problems::add);
         return problems;
     }
 }

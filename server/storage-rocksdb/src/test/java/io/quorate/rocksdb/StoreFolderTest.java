@@ -141,7 +141,7 @@ class StoreFolderTest {
     void shouldNotCallAFullDiskDamaged() {
         final Status full = new Status(Status.Code.IOError, Status.SubCode.NoSpace, "While appending to file");
 
-        final IOException failure = StoreFolder.cannotOpen(temp, new RocksDBException("No space left", full));
+        final IOException failure = StoreErrors.cannotUse(temp, new RocksDBException("No space left", full));
 
         assertFalse(failure instanceof StoreRefusedException);
         assertEquals(
@@ -150,7 +150,7 @@ class StoreFolderTest {
 
     @Test
     void shouldNotAdviseAnEmptyFolderWhenAFileBelongsToAnotherUser() {
-        final IOException failure = StoreFolder.cannotOpen(
+        final IOException failure = StoreErrors.cannotUse(
                 temp, new RocksDBException("While open a file for random read: 000009.sst: Permission denied"));
 
         assertFalse(failure instanceof StoreRefusedException);
@@ -187,7 +187,7 @@ class StoreFolderTest {
         }
         // Without its last log and without the count of its first start, it is what a kill in the first start leaves.
         final StoreIdentity identity = StoreIdentity.read(killed);
-        identity.countBoot(0, true);
+        identity.countBoot(0, 0, true);
         Files.delete(killed.resolve("db/CURRENT"));
 
         try (Stores store = Stores.open(killed)) {

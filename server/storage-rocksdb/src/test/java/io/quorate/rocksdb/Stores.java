@@ -19,6 +19,7 @@ import io.quorate.testkit.internal.Poll;
 import io.quorate.version.Version;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -147,6 +148,12 @@ final class Stores implements AutoCloseable {
         return answer.toString();
     }
 
+    Database database() throws ReflectiveOperationException {
+        final Field database = RocksEngine.class.getDeclaredField("database");
+        database.setAccessible(true);
+        return (Database) database.get(engine);
+    }
+
     static byte[] bytes(final String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
@@ -221,8 +228,12 @@ final class Stores implements AutoCloseable {
     }
 
     static void flip(final Path file, final long at) throws IOException {
+        flip(file, at, 4);
+    }
+
+    static void flip(final Path file, final long at, final int bit) throws IOException {
         final byte[] bytes = Files.readAllBytes(file);
-        bytes[(int) at] ^= 0x10;
+        bytes[(int) at] ^= (byte) (1 << bit);
         Files.write(file, bytes);
     }
 
