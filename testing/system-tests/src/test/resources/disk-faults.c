@@ -6,6 +6,7 @@
  *                        zeros ahead of its writer: its synced size is where the writer was.
  *   DISK_FAULTS_SYNC     fails the n-th sync of a log, and all later ones succeed again, as the kernel does it
  *   DISK_FAULTS_FULL     while a file of this name exists, no store file can grow
+ *   DISK_FAULTS_QUOTA    if set, such a file stands for a quota, not for a full disk
  *   DISK_FAULTS_HANG     while a file of this name exists, no sync returns
  *   DISK_FAULTS_FREEZE   who tries to open a file of this name, which does not exist, makes all others wait who would change anything on the disk,
  *                        until it tries the same again: so the disk can be copied as it is at one instant
@@ -112,7 +113,7 @@ int fdatasync(int fd) { return find_real() ? synced(fd, real_fdatasync) : -1; }
 ssize_t write(int fd, const void *bytes, size_t count) {
     find_real();
     if (full && access(full, F_OK) == 0 && is_store(fd, 0)) {
-        errno = ENOSPC;
+        errno = getenv("DISK_FAULTS_QUOTA") ? EDQUOT : ENOSPC;
         return -1;
     }
     int entered = enter();

@@ -51,6 +51,7 @@ class NativeLibraryTest {
     @ParameterizedTest
     @CsvSource({
         NOEXEC + ", set ROCKSDB_SHAREDLIB_DIR",
+        "lib.so: Fehler beim Mappen des Shared Objects, set ROCKSDB_SHAREDLIB_DIR",
         "Error loading shared library libstdc++.so.6: No such file or directory, install the library",
         "librocksdbjni-linux64-musl.so was not found inside JAR., classifier linux64-musl",
         "librocksdbjni-osx-arm64.jnilib was not found inside JAR., build on this system"

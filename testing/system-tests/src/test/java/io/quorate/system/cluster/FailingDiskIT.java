@@ -217,6 +217,38 @@ class FailingDiskIT {
         }
     }
 
+    @Test
+    void shouldServeReadsAndCallNothingDamagedWhenTheQuotaIsReached() throws Exception {
+        final PowerLoss disk = new PowerLoss(temp);
+        final String address;
+        try (Program node = start("127.0.0.1:0", disk.environmentWithQuota())) {
+            address = addressOf(node);
+            try (QuorateClient client = connect(address)) {
+                client.put("before", "value");
+                disk.fillDisk();
+                assertThrows(QuorateException.class, () -> client.put("first", "value"));
+                final QuorateException refusal =
+                        assertThrows(QuorateException.class, () -> client.put("next", "value"));
+                assertEquals(Outcome.NOT_APPLIED, refusal.outcome(), refusal::toString);
+                assertTrue(refusal.getMessage().contains("is full"), refusal::getMessage);
+                assertEquals("value", client.get("before").text());
+            }
+            node.awaitErr("raise the quota");
+            node.kill();
+        }
+        try (Program node = start(address, disk.environmentWithQuota())) {
+            final Cli.Result end = node.end();
+            assertEquals(ExitCode.DISK_FAILED, end.exitCode(), end::toString);
+            assertTrue(end.err().contains("raise the quota") && !end.err().contains("damaged"), end::toString);
+        }
+        disk.freeDisk();
+        try (Program node = start(address, disk.environmentWithQuota());
+                QuorateClient client = connect(addressOf(node))) {
+            assertEquals("value", client.get("before").text());
+            assertTrue(isWritten(client));
+        }
+    }
+
     private static boolean isWritten(final QuorateClient client) {
         try {
             return client.put("after", "value").version() != null;

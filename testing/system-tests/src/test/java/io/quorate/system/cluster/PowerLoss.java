@@ -81,6 +81,13 @@ final class PowerLoss {
         return environment;
     }
 
+    /** With this, {@link #fillDisk()} lets the account reach its quota. */
+    Map<String, String> environmentWithQuota() {
+        final Map<String, String> environment = new HashMap<>(environment());
+        environment.put("DISK_FAULTS_QUOTA", "yes");
+        return environment;
+    }
+
     /** Lets all syncs hang for as long as this file exists. */
     Map<String, String> environmentThatHangsAt(final Path file) {
         return Map.of("LD_PRELOAD", library.toString(), "DISK_FAULTS_HANG", file.toString());
