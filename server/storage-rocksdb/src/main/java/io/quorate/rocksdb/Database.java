@@ -83,8 +83,9 @@ final class Database implements AutoCloseable {
         compacts = access != Access.OPEN_DAMAGED;
         this.memoryBytes = memoryBytes;
         sizes = FileSizes.of(freeBytes, DiskSpace.reserveBytes(freeBytes, memoryBytes));
-        // Until the CompactionGuard has seen the files.
-        isHeld = !sizes.isAmple();
+        // Until the CompactionGuard has seen the files. By then the log has a write, without which a StoreProof could
+        // not tell the torn edit of a compaction from that of a flush.
+        isHeld = access == Access.OPEN || !sizes.isAmple();
         try {
             everywhere = own(new ReadOptions());
             cached = own(new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER));

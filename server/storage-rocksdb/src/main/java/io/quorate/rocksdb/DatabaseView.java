@@ -1,5 +1,6 @@
 package io.quorate.rocksdb;
 
+import io.quorate.node.StoreRefusedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,11 +29,14 @@ final class DatabaseView implements AutoCloseable {
     }
 
     static DatabaseView of(final Path database, final Manifest manifest) throws IOException {
-        final DatabaseView view = new DatabaseView(Files.createTempDirectory("quorate-view"), manifest);
+        final DatabaseView view = new DatabaseView(newFolder(), manifest);
         try (Stream<Path> files = Files.list(database.toAbsolutePath())) {
             for (final Path file : files.toList()) {
                 Files.createSymbolicLink(view.path.resolve(file.getFileName()), file);
             }
+            final Path current = view.path.resolve(Manifest.CURRENT);
+            Files.deleteIfExists(current);
+            Files.writeString(current, manifest.file().getFileName() + "\n");
             Files.delete(view.manifestCopy);
             // Not by Files.copy, which would take over the rights of a read-only backup.
             Files.write(view.manifestCopy, Files.readAllBytes(manifest.file()));
@@ -41,6 +45,17 @@ final class DatabaseView implements AutoCloseable {
         } catch (final IOException | RuntimeException e) {
             view.close();
             throw e;
+        }
+    }
+
+    private static Path newFolder() throws StoreRefusedException {
+        try {
+            return Files.createTempDirectory("quorate-view");
+        } catch (final IOException e) {
+            throw new StoreRefusedException(
+                    "a temporary directory is needed to read this store (" + e
+                            + "): set -Djava.io.tmpdir in QUORATE_JAVA_OPTS to one that this user may write to",
+                    e);
         }
     }
 

@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file in which RocksDB lists the table files of a database, as a row of edits. It has the framing of a {@link WriteAheadLog}.
@@ -20,11 +23,10 @@ record Manifest(Path file, long damagedAt, boolean hasEditsBehindDamage) {
     /** The file that names the manifest. */
     static final String CURRENT = "CURRENT";
 
-    private static final Pattern NAME = Pattern.compile("MANIFEST-\\d+\n");
+    private static final Pattern NAME = Pattern.compile("MANIFEST-\\d{1,18}\n");
 
-    /** @throws NoSuchFileException if the database has none, or does not name one */
-    static Manifest read(final Path database) throws IOException {
-        final WriteAheadLog edits = WriteAheadLog.read(find(database));
+    static Manifest read(final Path file) throws IOException {
+        final WriteAheadLog edits = WriteAheadLog.read(file);
         return new Manifest(edits.file(), edits.damagedAt(), edits.hasWritesBehindDamage());
     }
 
@@ -36,6 +38,19 @@ record Manifest(Path file, long damagedAt, boolean hasEditsBehindDamage) {
             throw new NoSuchFileException("the name of the manifest in " + current);
         }
         return database.resolve(name.strip());
+    }
+
+    /** {@return the file that a database has most likely named; null if it has none} */
+    static @Nullable Path newest(final Path database) throws IOException {
+        if (Files.notExists(database)) {
+            return null;
+        }
+        try (Stream<Path> files = Files.list(database)) {
+            return files.filter(file -> NAME.matcher(file.getFileName() + "\n").matches())
+                    .max(Comparator.comparingLong(
+                            file -> Long.parseLong(file.getFileName().toString().replace("MANIFEST-", ""))))
+                    .orElse(null);
+        }
     }
 
     boolean isWhole() {

@@ -124,7 +124,7 @@ final class RocksReader implements StoreReader {
             ended.status();
             closeIterator();
         } catch (final RocksDBException e) {
-            if (!StoreErrors.isDamage(e)) {
+            if (!StoreErrors.isDamage(e) && !StoreErrors.isFailedRead(e)) {
                 throw new IOException(folder.path() + " cannot be read: " + e.getMessage(), e);
             }
             final long last = lastDamagedToken();
@@ -199,8 +199,9 @@ final class RocksReader implements StoreReader {
     public void close() {
         closeIterator();
         if (proof != null) {
-            proof.close();
-            folder.close();
+            try (folder) {
+                proof.close();
+            }
         }
     }
 }

@@ -36,6 +36,7 @@ final class StoreCheck {
             } else if (database != null) {
                 checkRecords(proof, database);
             }
+            proof.requireNoFailedRead();
         }
         return keys;
     }

@@ -18,7 +18,7 @@ final class StoreErrors {
     static boolean isOfEnvironment(final RocksDBException e) {
         return e.getStatus() == null
                 || e.getStatus().getCode() == Status.Code.IOError
-                || String.valueOf(e.getMessage()).contains("IO error");
+                || String.valueOf(e.getMessage()).contains("IO error: ");
     }
 
     /** Whether something has failed because a block is not what was written. */
@@ -38,6 +38,12 @@ final class StoreErrors {
     static IOException cannotUse(final Path folder, final RocksDBException e) {
         if (WriteErrors.isDiskFull(e)) {
             return new IOException("the disk of " + folder + " is full: free some space, then start the node again", e);
+        }
+        if (isFailedRead(e)) {
+            return new IOException(
+                    "the disk of " + folder + " has failed a read: " + e.getMessage() + "; check the disk. If the error"
+                            + " stays, use another disk, and " + DamageMark.CURE,
+                    e);
         }
         if (WriteErrors.isRefusedAppend(e)) {
             return new IOException(WriteErrors.refusal(folder, e), e);

@@ -172,6 +172,8 @@ final class StoreFolder implements AutoCloseable {
                 deadReservedKeys = ReservedKeys.requireDeleted(this, proof.requireWhole(), config);
                 proof.cutOffTornEdit();
             }
+            // RocksDB numbers its first write by what it finds, which a power loss must not take back after that.
+            new LogSync(database).run();
         }
         final Database.Access existing = damageMark().isSet() ? Database.Access.OPEN_DAMAGED : Database.Access.OPEN;
         try {

@@ -1,7 +1,7 @@
 package io.quorate.rocksdb;
 
+import io.quorate.node.StoreRefusedException;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +40,7 @@ final class StoreProof implements AutoCloseable {
     private @Nullable DatabaseView view;
     private @Nullable Database database;
     private @Nullable String unreadSummary;
+    private @Nullable RocksDBException failedRead;
     private long keyCount;
 
     private StoreProof(final Path folder, final StoreIdentity identity, final long memoryBytes) {
@@ -57,8 +58,10 @@ final class StoreProof implements AutoCloseable {
             proof.run();
             ok = true;
             return proof;
-        } catch (final FileSystemException e) {
-            throw StoreErrors.cannotReach(folder, e.toString(), e);
+        } catch (final StoreRefusedException e) {
+            throw e;
+        } catch (final IOException e) {
+            throw e.getCause() instanceof RocksDBException ? e : StoreErrors.cannotReach(folder, e.toString(), e);
         } finally {
             if (!ok) {
                 proof.close();
@@ -67,18 +70,17 @@ final class StoreProof implements AutoCloseable {
     }
 
     private void run() throws IOException {
-        final Manifest found;
-        try {
-            found = Manifest.read(files);
-        } catch (final NoSuchFileException e) {
-            losses.add(e.getFile() + " is missing");
+        final Manifest found = findManifest();
+        if (found == null) {
             return;
         }
         manifest = found;
         try {
+            // First, since RocksDB takes a folder that it may not list for one that is gone.
+            final List<Path> logs = LogSync.logsOf(files);
             final Catalog catalog = readCatalog(found);
             checkTables(catalog);
-            checkLogs(catalog, found);
+            checkLogs(logs, catalog, found);
             if (lostTables.isEmpty()) {
                 checkProgress(open());
             }
@@ -90,9 +92,19 @@ final class StoreProof implements AutoCloseable {
         }
     }
 
+    private @Nullable Manifest findManifest() throws IOException {
+        try {
+            return Manifest.read(Manifest.find(files));
+        } catch (final NoSuchFileException e) {
+            losses.add(e.getFile() + " is missing");
+            final Path newest = Manifest.newest(files);
+            return newest == null ? null : Manifest.read(newest);
+        }
+    }
+
     private Catalog readCatalog(final Manifest found) throws IOException, RocksDBException {
         // RocksDB skips zeros in a manifest, and would go on with the edits behind them.
-        if (!found.hasEditsBehindDamage() && NativePaths.isFoundByRocksDb(files)) {
+        if (losses.isEmpty() && !found.hasEditsBehindDamage() && NativePaths.isFoundByRocksDb(files)) {
             try {
                 return Catalog.read(files);
             } catch (final RocksDBException e) {
@@ -116,8 +128,8 @@ final class StoreProof implements AutoCloseable {
         }
     }
 
-    private void checkLogs(final Catalog catalog, final Manifest found) throws IOException {
-        final List<Path> logs = LogSync.logsOf(files).stream()
+    private void checkLogs(final List<Path> all, final Catalog catalog, final Manifest found) throws IOException {
+        final List<Path> logs = all.stream()
                 .filter(log -> LogSync.numberOf(log) >= catalog.oldestLog())
                 .toList();
         final boolean hasWrites =
@@ -128,8 +140,8 @@ final class StoreProof implements AutoCloseable {
             return;
         }
         if (logs.isEmpty()) {
-            // A backup that notes no progress has been flushed too.
-            if (identity.bootCount() > 0) {
+            // A backup that notes no progress has been flushed too, and no crash has torn its manifest.
+            if (identity.bootCount() > 0 || !found.isWhole()) {
                 losses.add("the *.log files in " + files + " are missing, which held its latest writes");
             }
         } else if (!found.isWhole()
@@ -185,11 +197,19 @@ final class StoreProof implements AutoCloseable {
 
     /** Refuses a store that no node may start from. Returns its database, open for reading. */
     Database requireWhole() throws IOException {
+        requireNoFailedRead();
         final String problem = losses.isEmpty() ? unreadSummary : losses.get(0);
         if (problem != null) {
             throw StoreErrors.damaged(folder, problem, null);
         }
         return Objects.requireNonNull(database, "a database that does not open is a loss");
+    }
+
+    /** What a disk has failed to read is lost to a restore. But the fault may pass, so it is no verdict on the store. */
+    void requireNoFailedRead() throws IOException {
+        if (failedRead != null) {
+            throw StoreErrors.cannotUse(folder, failedRead);
+        }
     }
 
     /** Removes the torn end of a manifest that RocksDB would not open. The only change that is made here, and only to a whole store. */
@@ -249,9 +269,11 @@ final class StoreProof implements AutoCloseable {
         return view == null ? files : view.path();
     }
 
-    /** RocksDB's words for damage, with the paths that the user knows. Throws if it is no damage. */
+    /** RocksDB's words for damage, with the paths that the user knows. Throws for a fault of the environment, except a failed read. */
     String damageIn(final RocksDBException e) throws IOException {
-        if (StoreErrors.isOfEnvironment(e)) {
+        if (StoreErrors.isFailedRead(e)) {
+            failedRead = e;
+        } else if (StoreErrors.isOfEnvironment(e)) {
             throw StoreErrors.cannotUse(folder, e);
         }
         return String.valueOf(e.getMessage()).replace(source().toString(), files.toString());

@@ -119,6 +119,13 @@ class StoreProofTest {
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) size));
     }
 
+    /** Every start creates the lock file, if there is none. */
+    private static Map<String, String> dataOf(final Path folder) throws IOException {
+        final Map<String, String> content = Stores.contentOf(folder);
+        content.remove(FolderLock.FILE);
+        return content;
+    }
+
     private static List<String> problemsOf(final Path folder) throws IOException {
         final List<String> problems = new ArrayList<>();
         new RocksEngines().check(folder, problems::add);
@@ -135,7 +142,7 @@ class StoreProofTest {
     }
 
     private void assertRefused(final Path folder, final String reason) throws IOException {
-        final Map<String, String> before = Stores.contentOf(folder);
+        final Map<String, String> before = dataOf(folder);
 
         final String said = assertThrows(StoreRefusedException.class, () -> Stores.open(folder))
                 .getMessage();
@@ -143,7 +150,7 @@ class StoreProofTest {
         assertTrue(said.contains(reason), said);
         assertFalse(problemsOf(folder).isEmpty());
         assertThrows(StoreRefusedException.class, () -> new RocksEngines().backup(folder, newPath()));
-        assertEquals(before, Stores.contentOf(folder));
+        assertEquals(before, dataOf(folder));
     }
 
     @ParameterizedTest
@@ -189,7 +196,7 @@ class StoreProofTest {
         final String what = "seed " + SEED + ", " + name + " " + how;
         final Path harmed = copyOf(whole);
         harm.hit(harmed.resolve(name));
-        final Map<String, String> before = Stores.contentOf(harmed);
+        final Map<String, String> before = dataOf(harmed);
         try (Stores store = Stores.open(harmed)) {
             for (final Map.Entry<String, String> entry : acknowledged.entrySet()) {
                 final String found = store.read(entry.getKey());
@@ -199,11 +206,7 @@ class StoreProofTest {
                 }
             }
         } catch (final StoreRefusedException e) {
-            final Map<String, String> after = Stores.contentOf(harmed);
-            if (!before.containsKey(FolderLock.FILE)) {
-                after.remove(FolderLock.FILE);
-            }
-            assertEquals(before, after, what);
+            assertEquals(before, dataOf(harmed), what);
             assertTrue(e.getMessage().matches(".*(empty directory|start the version).*"), what + ": " + e);
             if (!name.endsWith(StoreIdentity.FILE)) {
                 assertFalse(problemsOf(harmed).isEmpty(), what);
@@ -288,6 +291,30 @@ class StoreProofTest {
     }
 
     @Test
+    void shouldRefuseWhenAnOlderBackupHasNoLogAndADamagedManifest() throws Exception {
+        final Path backup = storeThatEnded(End.BACKED_UP, SyncMode.ALWAYS);
+        StoreIdentity.read(backup).remember("reached", null);
+        for (final Path log : LogSync.logsOf(backup.resolve("db"))) {
+            Files.delete(log);
+        }
+        assertWhole(copyOf(backup));
+
+        cut(manifestOf(backup), Files.size(manifestOf(backup)) - 50);
+
+        assertRefused(backup, manifestOf(backup) + " is damaged at byte");
+    }
+
+    @Test
+    void shouldStillReadEveryKeyWhenOnlyTheNameOfTheManifestIsLost() throws Exception {
+        final Path killed = storeThatEnded(End.KILLED, SyncMode.ALWAYS);
+
+        Files.delete(killed.resolve("db/CURRENT"));
+
+        assertRefused(killed, "CURRENT is missing");
+        assertEquals(acknowledged, salvage(killed, new ArrayList<>()));
+    }
+
+    @Test
     void shouldNeedItsLogWhenAReleaseThatKeepsUnknownFactsHasRunSinceTheCleanStop() throws Exception {
         final Path data = storeThatEnded(End.STOPPED, SyncMode.ALWAYS);
         final String noted = StoreIdentity.read(data).recall("reached");
@@ -342,13 +369,13 @@ class StoreProofTest {
             final Path harmed = copyOf(data);
             Files.delete(harmed.resolve("db").resolve(table.name()));
             assertRefused(harmed, table.name() + " is missing");
-            final Map<String, String> before = Stores.contentOf(harmed);
+            final Map<String, String> before = dataOf(harmed);
             final List<String> losses = new ArrayList<>();
 
             assertEquals(19, salvage(harmed, losses).size());
 
             assertEquals(1, losses.size(), losses::toString);
-            assertEquals(before, Stores.contentOf(harmed));
+            assertEquals(before, dataOf(harmed));
         }
     }
 
