@@ -19,6 +19,7 @@ import io.quorate.testkit.ForwardingEngine;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplicaRequest;
+import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -127,13 +128,13 @@ class StoreScrubTest {
                 }
             }
         }
-        try (NodeServer node = builder.start();
-                Stream<Path> files = Files.list(temp.resolve("data/db"))) {
+        final Path flushed = largestTable(temp.resolve("data/db"));
+        try (NodeServer node = builder.start()) {
             Poll.until("the start has read all keys", () -> node.node().space().deadCount() >= 0);
+            // RocksDB rewrites the table after that read, and the new file would lack the damage.
+            Poll.until("the table is compacted", () -> Files.notExists(flushed));
             assertFalse(node.node().condition().isDamaged());
-            final Path table = files.filter(file -> file.toString().endsWith(".sst"))
-                    .max(Comparator.comparing(file -> file.toFile().length()))
-                    .orElseThrow();
+            final Path table = largestTable(temp.resolve("data/db"));
 
             try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
                 file.seek(file.length() / 2);
@@ -141,6 +142,14 @@ class StoreScrubTest {
             }
 
             assertTrue(Poll.withinSeconds(60, () -> node.node().condition().isDamaged()));
+        }
+    }
+
+    private static Path largestTable(final Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.toString().endsWith(".sst"))
+                    .max(Comparator.comparing(file -> file.toFile().length()))
+                    .orElseThrow();
         }
     }
 }
