@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.TestNodes;
+import io.quorate.node.SyncOptions;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs today's command line as the fixtures were made: against one node with one copy of each key. */
@@ -21,12 +23,13 @@ final class Commands {
         return TestNodes.start(List.of(RingConfig.DEFAULT.withReplicationFactor(1)));
     }
 
-    /** For keys and export, which take a bare node for one of a release without atomic keys. */
+    /** For keys and export, which take a bare node for one of a release without atomic keys, and for ring, since a bare node compares no keys. */
     static NodeServer oneServer() throws Exception {
         final NodeServer server = NodeServer.builder()
                 .listen("127.0.0.1:0")
                 .placement(RingConfig.DEFAULT.withReplicationFactor(1))
                 .warmup(Duration.ZERO)
+                .syncOptions(SyncOptions.DEFAULT.withUpkeep(SyncOptions.NEVER, TimeUnit.SECONDS.toNanos(1)))
                 .start();
         try {
             server.awaitReady(Duration.ofMinutes(1));

@@ -11,7 +11,9 @@ import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.compare.Comparability;
 import io.quorate.load.recorded.RecordedRun;
+import io.quorate.ring.RepairAge;
 import io.quorate.server.NodeServer;
+import io.quorate.testkit.internal.Poll;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,12 +69,15 @@ class ReleasedCommandsTest {
     static void repeatTheCommands() throws Exception {
         try (TestNodes node = Commands.oneNode();
                 NodeServer listed = Commands.oneServer()) {
+            Poll.until(
+                    "the node has compared its keys",
+                    () -> listed.node().repairAge().ageMs() != RepairAge.UNKNOWN);
             for (final String line : Files.readAllLines(Path.of("src/test/resources/releases/commands.txt"))) {
                 if (!line.startsWith("#")) {
                     final String[] parts = line.split(" ", 3);
                     final String[] words = parts[2].replace("NODE", Commands.nodeOptions(node.target()))
                             .replace("LISTED", Commands.nodeOptions(listed.address()))
-                            .replace("RING", Commands.ringOptions(node.target()))
+                            .replace("RING", Commands.ringOptions(listed.address()))
                             .replace("trace.csv", "src/test/resources/releases/trace.csv")
                             .replace("items.jsonl", "src/test/resources/releases/items.jsonl")
                             .split(" ", -1);
