@@ -8,11 +8,10 @@ import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.PlainBatch;
 import io.quorate.call.internal.ResultReader;
 import io.quorate.call.internal.Values;
-import io.quorate.engine.internal.operation.Stamps;
+import io.quorate.engine.internal.operation.NewVersions;
 import io.quorate.error.ClockSkewException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.metrics.OperationKind;
-import io.quorate.quorum.Consistency;
 import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
 import java.util.Collection;
@@ -150,24 +149,27 @@ record FutureCalls(Calls calls, boolean isBlocking) {
         return isBlocking ? ByteEntries.checked(arrays) : ByteEntries.copied(arrays);
     }
 
-    /** Until the client is connected, its consistency level is unknown, and may be LINEARIZABLE. */
-    boolean newVersionNeedsRead() {
-        return !calls.gate().isOpen() || calls.engine().replication().consistency() == Consistency.LINEARIZABLE;
+    boolean newVersionNeedsRead(final byte[] key) {
+        return calls.engine().part(NewVersions.class).needsRead(key);
     }
 
     Version versionAbove(final Version present, final byte[] key) {
-        final Version next = calls.engine().part(Stamps.class).newVersion(present.timestamp());
+        final Version next = calls.engine().part(NewVersions.class).above(present);
         if (next == null) {
+            final boolean isOfKey = calls.engine().part(NewVersions.class).above(Version.NONE) != null;
             throw new ClockSkewException(
-                    "key \"" + KeyText.of(key) + "\" has version " + present + ", which is too far ahead of this"
-                            + " machine's clock: set the clock, or purge that version",
-                    ErrorDetails.PERMANENT);
+                    isOfKey
+                            ? "key \"" + KeyText.of(key) + "\" has version " + present + ", which is too far ahead of"
+                                    + " the nodes' clocks: purge that version"
+                            : "this machine's clock is too far ahead of the nodes' clocks: correct the wrong clock",
+                    ErrorDetails.PERMANENT,
+                    isOfKey ? present : null);
         }
         return next;
     }
 
     CompletableFuture<Version> newVersion(final byte[] key) {
-        return newVersionNeedsRead()
+        return newVersionNeedsRead(key)
                 ? calls.getConfirmed(
                         key, calls.requestTimeoutNs(), null, view -> versionAbove(Results.VERSION.read(view), key))
                 : CompletableFuture.completedFuture(versionAbove(Version.NONE, key));

@@ -10,9 +10,11 @@ import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
+import io.quorate.engine.internal.operation.NewVersions;
 import io.quorate.error.ClockSkewException;
 import io.quorate.metrics.MetricsView;
 import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.validation.OptionChecks;
@@ -530,7 +532,8 @@ public final class QuorateClient implements AutoCloseable {
      * Creates a version for a write that has not begun, so that you can log it first. Write by {@link #resume} or {@link #resumeDelete}, and use
      * the version for one value only. The write is ordered as if it had begun now.
      *
-     * <p>At {@code LINEARIZABLE} this reads the key, because the version must be above its present one. Otherwise it sends nothing.
+     * <p>This reads the key, as a put does, because the version must be above its present one. In {@linkplain WriteOrder#CLOCK
+     * clock order} it sends nothing.
      *
      * @param key text, encoded as UTF-8
      * @return a version that no other write has
@@ -547,7 +550,7 @@ public final class QuorateClient implements AutoCloseable {
      */
     public Version newVersion(final byte[] key) {
         Objects.requireNonNull(key, "key");
-        final Version present = futures.newVersionNeedsRead()
+        final Version present = futures.newVersionNeedsRead(key)
                 ? getConfirmed("newVersion", key, CallOptions.DEFAULT, Results.VERSION)
                 : Version.NONE;
         return futures.versionAbove(present, key);
@@ -760,6 +763,11 @@ public final class QuorateClient implements AutoCloseable {
     /** {@return the health of every node, as this client sees it now; sends no request} */
     public List<NodeStatus> nodes() {
         return calls.engine().nodes();
+    }
+
+    /** {@return what decides between this client's writes and those of others; {@link WriteOrder#CLOCK} if that holds for any key} */
+    public WriteOrder writeOrder() {
+        return calls.engine().part(NewVersions.class).order();
     }
 
     /** {@return N, R, W and the level in use; what the cluster decides has its default until the client is connected} */

@@ -8,6 +8,7 @@ import io.quorate.engine.internal.EngineConfig.Adopted;
 import io.quorate.metrics.ClientListener;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.Seeds;
@@ -78,6 +79,7 @@ public final class QuorateClientBuilder {
     private int readQuorum = DEFAULT_QUORUM;
     private int writeQuorum = DEFAULT_QUORUM;
     private Consistency consistency = Consistency.QUORUM;
+    private @Nullable WriteOrder writeOrder;
     private KeyHash keyHash = KeyHash.XXH3_64;
     private int vnodesPerWeight = RingConfig.DEFAULT_VNODES_PER_WEIGHT;
     private KeyValuePolicy policy = KeyValuePolicy.original();
@@ -230,6 +232,18 @@ public final class QuorateClientBuilder {
     public QuorateClientBuilder consistency(final Consistency newConsistency) {
         consistency = Objects.requireNonNull(newConsistency, "consistency");
         adopted.remove(Adopted.CONSISTENCY);
+        return this;
+    }
+
+    /**
+     * Sets what decides which of two puts or deletes of a key wins. Default: {@link WriteOrder#REAL_TIME}, with the exceptions that
+     * {@link WriteOrder#CLOCK} lists.
+     *
+     * @param order applies to all writes of plain keys; {@link Consistency#LINEARIZABLE} allows no clock order
+     * @return this
+     */
+    public QuorateClientBuilder writeOrder(final WriteOrder order) {
+        writeOrder = Objects.requireNonNull(order, "writeOrder");
         return this;
     }
 
@@ -540,6 +554,10 @@ public final class QuorateClientBuilder {
                 adopted.contains(Adopted.READ_QUORUM) ? majority : readQuorum,
                 adopted.contains(Adopted.WRITE_QUORUM) ? majority : writeQuorum,
                 consistency);
+        if (writeOrder == WriteOrder.CLOCK && consistency == Consistency.LINEARIZABLE) {
+            throw new IllegalArgumentException(
+                    "writeOrder=CLOCK is not linearizable: remove it, or consistency=LINEARIZABLE");
+        }
         if (transport != null) {
             if (url != null) {
                 UrlSecurity.check(url, transport, listener);
@@ -592,7 +610,8 @@ public final class QuorateClientBuilder {
                 timing,
                 limits,
                 new EngineConfig.Reads(readFanOut, zone, largeValueBytes),
-                new EngineConfig.Start(EnumSet.copyOf(adopted), connectInBackground, attemptTimeout == null, true));
+                new EngineConfig.Start(EnumSet.copyOf(adopted), connectInBackground, attemptTimeout == null, true),
+                writeOrder);
         final int batch =
                 batchConcurrency == null ? Math.min(DEFAULT_BATCH_CONCURRENCY, maxInFlight) : batchConcurrency;
         return new ClientConfig(engine, used, closesIt, env, listener, batch);

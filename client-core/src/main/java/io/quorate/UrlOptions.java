@@ -3,6 +3,7 @@ package io.quorate;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.KeyHash;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.Parameter;
@@ -55,6 +56,7 @@ final class UrlOptions {
             case READ_QUORUM -> builder.readQuorum(number(given));
             case WRITE_QUORUM -> builder.writeQuorum(number(given));
             case CONSISTENCY -> builder.consistency(url.choice(given, Consistency.QUORUM));
+            case WRITE_ORDER -> builder.writeOrder(url.choice(given, WriteOrder.REAL_TIME));
             case READ_FAN_OUT -> builder.readFanOut(url.choice(given, ReadFanOut.ALL));
             case CLIENT_ZONE -> builder.zone(value(given, String.class));
             case LARGE_VALUE_BYTES -> builder.largeValueBytes(number(given));

@@ -30,7 +30,8 @@ class ApiParityTest {
             "ringHealth",
             "needsCurrentThread",
             "watch",
-            "watchHolder");
+            "watchHolder",
+            "writeOrder");
 
     @ParameterizedTest
     @ValueSource(

@@ -175,7 +175,7 @@ class ConnectTest {
         final ClientClosedException closed = assertInstanceOf(
                 ClientClosedException.class,
                 assertThrows(CompletionException.class, put::join).getCause());
-        assertEquals(Outcome.INDETERMINATE, closed.outcome());
+        assertEquals(Outcome.NOT_APPLIED, closed.outcome());
         assertInstanceOf(
                 ClientClosedException.class,
                 assertThrows(CompletionException.class, get::join).getCause());
@@ -196,7 +196,7 @@ class ConnectTest {
                     QuorumNotMetException.class,
                     () -> client.put("k", "v", CallOptions.DEFAULT.withTimeout(Duration.ofMillis(50))));
             assertEquals(QuorumNotMetException.Reason.DEADLINE, missed.reason());
-            assertEquals(Outcome.INDETERMINATE, missed.outcome());
+            assertEquals(Outcome.NOT_APPLIED, missed.outcome());
             assertEquals(3, missed.answers().size());
             client.close(Duration.ZERO);
         }

@@ -98,7 +98,8 @@ class QuorateClientBuilderTest {
                         new EngineConfig.Timing(11, 13, 12, 14, 15, 16, 18, 17, 19, 20),
                         new EngineConfig.Limits(31, 3_200, 33, 34, 35, 36),
                         new EngineConfig.Reads(ReadFanOut.QUORUM, "eu-1a", 37),
-                        new EngineConfig.Start(Set.of(), false, false, true)),
+                        new EngineConfig.Start(Set.of(), false, false, true),
+                        null),
                 config.engine());
         assertSame(env, config.env());
         assertSame(listener, config.listener());

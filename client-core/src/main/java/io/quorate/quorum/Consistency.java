@@ -9,8 +9,8 @@ public enum Consistency {
     QUORUM,
 
     /**
-     * Every key is a linearizable register. As {@link #QUORUM}, but a put first reads the newest version from R replicas, so that puts are
-     * ordered by real time, whatever the clocks say. Needs R + W > N, and all clients of the cluster must use this level.
+     * Every key is a linearizable register. As {@link #QUORUM}, but the cluster demands {@linkplain WriteOrder#REAL_TIME real-time order} of all
+     * its clients, and replicas that keep their data.
      */
     LINEARIZABLE
 }

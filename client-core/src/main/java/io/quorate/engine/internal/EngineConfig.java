@@ -3,11 +3,13 @@ package io.quorate.engine.internal;
 import io.quorate.engine.Replication;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.RingConfig;
 import io.quorate.validation.KeyValuePolicy;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of an engine. The caller has already checked it.
@@ -24,6 +26,7 @@ import java.util.Set;
  * @param limits limits on memory and concurrency
  * @param reads which replicas a get asks, and for what
  * @param start how the client finds its cluster
+ * @param writeOrder what the user has chosen; null for the default, which depends on level, quorum and servers
  */
 public record EngineConfig(
         List<String> seeds,
@@ -35,7 +38,8 @@ public record EngineConfig(
         Timing timing,
         Limits limits,
         Reads reads,
-        Start start) {
+        Start start,
+        @Nullable WriteOrder writeOrder) {
 
     /**
      * Creates a configuration with {@link Start#DEFAULT}.
@@ -60,7 +64,7 @@ public record EngineConfig(
             final Timing timing,
             final Limits limits,
             final Reads reads) {
-        this(seeds, ring, readQuorum, writeQuorum, consistency, policy, timing, limits, reads, Start.DEFAULT);
+        this(seeds, ring, readQuorum, writeQuorum, consistency, policy, timing, limits, reads, Start.DEFAULT, null);
     }
 
     /** {@return the settings that hold unless the cluster announces others for {@link Start#adopted()}} */

@@ -12,17 +12,16 @@ import java.util.function.IntBinaryOperator;
  * <p><b>Threads.</b> Immutable; its parts must be too. <b>Allocation.</b> None.
  *
  * @param get runs gets
- * @param put runs puts and deletes of {@code EVENTUAL} and {@code QUORUM} clients
- * @param linearizablePut runs puts and deletes of {@code LINEARIZABLE} clients
+ * @param put runs puts and deletes that have their version
+ * @param readingPut runs those that read the newest version first
  * @param confirmCount maps n and R to the number of replicas that must hold a get's result
  */
-public record Protocol(
-        QuorumMachine get, QuorumMachine put, QuorumMachine linearizablePut, IntBinaryOperator confirmCount) {
+public record Protocol(QuorumMachine get, QuorumMachine put, QuorumMachine readingPut, IntBinaryOperator confirmCount) {
 
     /** The protocol of every client: C = max(R, n-R+1) replicas hold a get's result, so that every later get sees it. */
     public static final Protocol QUORATE = new Protocol(
             GetMachine.INSTANCE,
             PutMachine.STAMPED,
-            PutMachine.LINEARIZABLE,
+            PutMachine.READING,
             (replicas, readQuorum) -> Math.max(readQuorum, replicas - readQuorum + 1));
 }

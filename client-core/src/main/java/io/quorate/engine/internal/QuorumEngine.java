@@ -18,6 +18,7 @@ import io.quorate.engine.internal.operation.Admission;
 import io.quorate.engine.internal.operation.ChunkSlot;
 import io.quorate.engine.internal.operation.ChunkStart;
 import io.quorate.engine.internal.operation.HandOver;
+import io.quorate.engine.internal.operation.NewVersions;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.operation.OperationCodes;
 import io.quorate.engine.internal.operation.OperationSetup;
@@ -123,6 +124,7 @@ public final class QuorumEngine implements Engine {
     private final SendWindows windows;
     private final Overload overload;
     private final Stamps stamps;
+    private final NewVersions newVersions;
     private final GuardedListener listener;
     private final boolean adoptsReplicationFactor;
 
@@ -156,7 +158,7 @@ public final class QuorumEngine implements Engine {
             final Protocol protocol) {
         this.env = env;
         this.transport = transport;
-        this.replication = new CurrentReplication(config.replication());
+        this.replication = new CurrentReplication(config.replication(), config.writeOrder());
         this.adoptsReplicationFactor = config.start().adopted().contains(EngineConfig.Adopted.REPLICATION_FACTOR);
 
         // What is in progress, and who watches it.
@@ -193,6 +195,7 @@ public final class QuorumEngine implements Engine {
                 env, stamps, attemptTimeoutNs, metrics, listener, topology, feeds.copies(), overload);
         final OperationSetup setup =
                 new OperationSetup(config, replication, protocol, env, admission, stamps, accounting);
+        this.newVersions = new NewVersions(replication, topology, setup, env);
         this.repairer = new ReadRepairer(
                 repairQueue,
                 attemptTimeoutNs,
@@ -622,7 +625,8 @@ public final class QuorumEngine implements Engine {
         if (type.isInstance(batches)) {
             return type.cast(batches);
         }
-        for (final Object part : List.of(stamps, feeds, copyReads, watches, rings, overload, atomic.background())) {
+        for (final Object part :
+                List.of(newVersions, feeds, copyReads, watches, rings, overload, atomic.background())) {
             if (type.isInstance(part)) {
                 return type.cast(part);
             }

@@ -90,6 +90,12 @@ final class Findings {
         tied = false;
     }
 
+    /** Forgets which state each replica has reported, before there is a candidate. */
+    void forgetReports() {
+        agreeMask = 0;
+        otherMask = 0;
+    }
+
     /** Sets a replica's capabilities. The rank of its node breaks ties that nothing else decides. */
     void replica(final int replica, final int order, final boolean knowsWriterIds, final boolean stampsItself) {
         expand();

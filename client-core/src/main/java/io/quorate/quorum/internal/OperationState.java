@@ -34,8 +34,8 @@ public final class OperationState {
 
     int n;
     int required;
-    /** Whether every replica must acknowledge, however many there are. */
-    private boolean needsAll;
+    /** So many replicas must answer on any ring, or all if it has fewer. */
+    private int leastRequired;
 
     int confirmCount;
     boolean eventual;
@@ -66,7 +66,7 @@ public final class OperationState {
             final boolean eventualReads,
             final long randomSeed) {
         sender.clear(randomSeed);
-        needsAll = false;
+        leastRequired = 0;
         eventual = eventualReads;
         write.clear();
         decision = Decision.NONE;
@@ -89,7 +89,7 @@ public final class OperationState {
     public void restart(final int replicaCount, final int requiredCount, final int confirmReplicaCount) {
         sender.attempts.leaveRing();
         sender.clearReplicas();
-        beginPhases(replicaCount, needsAll ? replicaCount : requiredCount, confirmReplicaCount);
+        beginPhases(replicaCount, Math.max(requiredCount, Math.min(leastRequired, replicaCount)), confirmReplicaCount);
     }
 
     private void beginPhases(final int replicaCount, final int requiredCount, final int confirmReplicaCount) {
@@ -209,10 +209,14 @@ public final class OperationState {
         sender.noteApplied();
     }
 
-    /** Requires acks from all replicas for a write to succeed, even after a {@link #restart}. */
-    public void needAll() {
-        needsAll = true;
-        required = n;
+    /**
+     * Raises the quorum, even after a {@link #restart}.
+     *
+     * @param count replies or acks; {@link OperationLimits#MAX_REPLICAS} for those of all replicas
+     */
+    public void needAtLeast(final int count) {
+        leastRequired = count;
+        required = Math.max(required, Math.min(count, n));
     }
 
     /** Makes a get return only a confirmed result, overriding {@link #reset}. */

@@ -9,7 +9,7 @@ import io.quorate.transport.ReplicaRequest;
  * <p>Every send has the same version, so retries and late duplicates are idempotent. A replica that holds a newer version acknowledges too: for
  * it, the write is already in the past.
  *
- * <p>{@link #STAMPED} writes a version that was chosen before. {@link #LINEARIZABLE} first reads the newest version from R replicas, then
+ * <p>{@link #STAMPED} writes a version that was chosen before. {@link #READING} first reads the newest version from a quorum, then
  * chooses a higher one. If the operation ends before that, nothing was written, so it was surely not applied.
  *
  * <p><b>Threads, allocation.</b> As {@link QuorumMachine}.
@@ -22,7 +22,7 @@ public final class PutMachine implements QuorumMachine {
     public static final PutMachine STAMPED = new PutMachine(false);
 
     /** Two phases: the driver is asked for a version in between. */
-    public static final PutMachine LINEARIZABLE = new PutMachine(true);
+    public static final PutMachine READING = new PutMachine(true);
 
     private final boolean readsFirst;
 
@@ -39,7 +39,7 @@ public final class PutMachine implements QuorumMachine {
     @Override
     public void onRing(final OperationState op, final Effects out) {
         if (readsFirst && !op.write.storing) {
-            op.askAll(op.read, ReplicaRequest.READ_VERSION, out);
+            op.askAll(op.read, op.write.readKind, out);
         } else {
             startStores(op, out);
         }
@@ -61,6 +61,8 @@ public final class PutMachine implements QuorumMachine {
         if (!attempts.isFormer(replica, attempt)) {
             if (isStore) {
                 onStored(op, replica, reply);
+            } else if (op.write.storing) {
+                op.read.set(replica, Round.ANSWERED);
             } else {
                 onVersion(op, replica, reply);
             }
@@ -91,6 +93,7 @@ public final class PutMachine implements QuorumMachine {
         op.found.learn(replica, reply.result(), reply.timestamp(), reply.writerId());
         if (Long.compareUnsigned(reply.timestamp(), op.write.seenTimestamp) > 0) {
             op.write.seenTimestamp = reply.timestamp();
+            op.write.seenWriterId = reply.writerId();
         }
         op.write.nodeWallMs = Math.max(op.write.nodeWallMs, reply.nodeWallMs());
         op.read.set(replica, Round.ANSWERED);
@@ -143,11 +146,13 @@ public final class PutMachine implements QuorumMachine {
     }
 
     private static void awaitVersions(final OperationState op, final Effects out) {
-        if (!op.awaitAnswers(op.read, ReplicaRequest.READ_VERSION, out)) {
+        if (!op.awaitAnswers(op.read, op.write.readKind, out)) {
             return;
         }
         if (out.stamp(op.write.seenTimestamp, op.write.nodeWallMs)) {
             op.required = op.confirmCount;
+            // An error must tell what the replicas have said to the store.
+            op.found.forgetReports();
             startStores(op, out);
         } else {
             op.decide(Decision.CLOCK, out);

@@ -1,5 +1,7 @@
 package io.quorate.quorum.internal;
 
+import io.quorate.transport.ReplicaRequest;
+
 /**
  * The version that a put or delete stores, and what it learnt from the replicas.
  *
@@ -11,7 +13,9 @@ public final class Write {
     long writerId;
     boolean storing;
     long seenTimestamp;
+    long seenWriterId;
     long nodeWallMs;
+    byte readKind;
     boolean superseded;
     boolean previousKnown;
 
@@ -23,6 +27,12 @@ public final class Write {
         storing = false;
         seenTimestamp = 0;
         nodeWallMs = 0;
+        readKind = ReplicaRequest.READ_VERSION;
+    }
+
+    /** Makes the first phase ask for whole values, since a replica cannot send a version alone. */
+    public void readWholeValues() {
+        readKind = ReplicaRequest.READ;
     }
 
     /**
@@ -46,17 +56,22 @@ public final class Write {
         return writerId;
     }
 
-    /** {@return whether the store phase has begun; a linearizable put first reads the newest version} */
+    /** {@return whether the store phase has begun; most puts first read the newest version} */
     public boolean isStoring() {
         return storing;
     }
 
-    /** {@return the newest timestamp that a linearizable put found before it chose its own, 0 if there was none} */
+    /** {@return the newest timestamp that the first phase found, 0 if there was none} */
     public long seenTimestamp() {
         return seenTimestamp;
     }
 
-    /** {@return the latest wall clock that a node reported to a linearizable put, in milliseconds since 1970; 0 if none did} */
+    /** {@return the writer id that came with {@link #seenTimestamp}} */
+    public long seenWriterId() {
+        return seenWriterId;
+    }
+
+    /** {@return the latest wall clock that a node reported to the first phase, in milliseconds since 1970; 0 if none did} */
     public long nodeWallMs() {
         return nodeWallMs;
     }

@@ -176,7 +176,11 @@ public final class ClientUrl {
     /** The constant that a choice names, or the default. */
     public <E extends Enum<E>> E choice(final Parameter parameter, final E otherwise) {
         final String word = get(parameter, String.class);
-        return word == null ? otherwise : Enum.valueOf(otherwise.getDeclaringClass(), word.toUpperCase(Locale.ROOT));
+        return word == null
+                ? otherwise
+                : Enum.valueOf(
+                        otherwise.getDeclaringClass(),
+                        word.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
     /** Whether connections are to be encrypted. A file for TLS implies that. */

@@ -13,6 +13,7 @@ public enum Parameter {
     READ_QUORUM(Form.COUNT),
     WRITE_QUORUM(Form.COUNT),
     CONSISTENCY(Form.choice("eventual", "quorum", "linearizable")),
+    WRITE_ORDER(Form.choice("real-time", "clock")),
     READ_FAN_OUT(Form.choice("all", "quorum")),
     CLIENT_ZONE(Form.TEXT),
     LARGE_VALUE_BYTES(Form.SMALL_SIZE),

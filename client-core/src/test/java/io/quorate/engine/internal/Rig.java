@@ -11,6 +11,7 @@ import io.quorate.metrics.Counter;
 import io.quorate.metrics.Gauges;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingFingerprint;
@@ -27,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** An engine over scripted peers and manual time. Without further words: three Quorate nodes, N = 3, R = W = 2, all reachable. */
+/** An engine over scripted peers and manual time. Without further words: three Quorate nodes, N = 3, R = W = 2, all reachable, writes in clock order. */
 final class Rig implements AutoCloseable {
 
     static final long MS = ManualEnv.MS;
@@ -48,6 +49,7 @@ final class Rig implements AutoCloseable {
     private int readQuorum = 2;
     private int writeQuorum = 2;
     private Consistency consistency = Consistency.QUORUM;
+    private @Nullable WriteOrder writeOrder = WriteOrder.CLOCK;
     private KeyValuePolicy policy = KeyValuePolicy.original();
     private EngineConfig.Timing timing = EngineConfig.Timing.DEFAULT;
     private EngineConfig.Limits limits = EngineConfig.Limits.DEFAULT;
@@ -74,6 +76,11 @@ final class Rig implements AutoCloseable {
 
     Rig linearizable() {
         consistency = Consistency.LINEARIZABLE;
+        return this;
+    }
+
+    Rig defaultWriteOrder() {
+        writeOrder = null;
         return this;
     }
 
@@ -201,7 +208,8 @@ final class Rig implements AutoCloseable {
                 timing,
                 limits,
                 reads,
-                new EngineConfig.Start(Set.of(), false, false, true));
+                new EngineConfig.Start(Set.of(), false, false, true),
+                writeOrder);
         engine = new QuorumEngine(config, env, transport, listener);
         if (!scripted) {
             capabilities(Capabilities.QUORATE_NODE);

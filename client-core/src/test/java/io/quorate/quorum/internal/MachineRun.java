@@ -114,7 +114,7 @@ final class MachineRun implements Effects {
     }
 
     static MachineRun linearizablePut(final int n, final int r, final int w) {
-        final MachineRun run = new MachineRun(PutMachine.LINEARIZABLE, new OperationState(), n);
+        final MachineRun run = new MachineRun(PutMachine.READING, new OperationState(), n);
         run.op.reset(n, r, w, false, run.seed);
         return run;
     }

@@ -3,6 +3,7 @@ package io.quorate.spring;
 import io.quorate.micrometer.MetricsDetail;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.transport.IdleStrategy;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.DurationText;
@@ -28,6 +29,7 @@ import org.springframework.util.unit.DataSize;
  * @param readQuorum R, the replicas that must answer a get. Default: a majority of N.
  * @param writeQuorum W, the replicas that must acknowledge a write. Default: a majority of N.
  * @param consistency Consistency level. Default: linearizable if the cluster is, otherwise quorum.
+ * @param writeOrder What decides which of two writes of a key wins. Default: real-time.
  * @param readFanOut How many replicas a get asks. Default: all.
  * @param clientZone Zone of this client, whose replicas gets prefer.
  * @param largeValueBytes Size from which only one replica sends the value. Default: 512B.
@@ -76,6 +78,7 @@ public record QuorateProperties(
         @Nullable Integer readQuorum,
         @Nullable Integer writeQuorum,
         @Nullable Consistency consistency,
+        @Nullable WriteOrder writeOrder,
         @Nullable ReadFanOut readFanOut,
         @Nullable String clientZone,
         @Nullable DataSize largeValueBytes,
@@ -146,6 +149,9 @@ public record QuorateProperties(
     private static String text(final Object value) {
         if (value instanceof Duration time) {
             return DurationText.of(time);
+        }
+        if (value instanceof Enum<?> choice) {
+            return choice.name().replace('_', '-');
         }
         return value instanceof DataSize size ? Long.toString(size.toBytes()) : value.toString();
     }

@@ -34,7 +34,18 @@ public final class FakeTransport implements Transport {
      * @return always the same one for the same address
      */
     public synchronized FakeReplica replica(final String address) {
-        return replicas.computeIfAbsent(address, key -> new FakeReplica(Capabilities.QUORATE_NODE));
+        return replica(address, Capabilities.QUORATE_NODE);
+    }
+
+    /**
+     * Like {@link #replica(String)}, for a replica that is no Quorate node.
+     *
+     * @param address {@code host:port}
+     * @param capabilities bits of {@link Capabilities}; they count only if the replica is new
+     * @return the replica
+     */
+    public synchronized FakeReplica replica(final String address, final long capabilities) {
+        return replicas.computeIfAbsent(address, key -> new FakeReplica(capabilities));
     }
 
     @Override

@@ -451,6 +451,10 @@ public final class Node {
         return namedByQuorateNodes ? Capabilities.QUORATE_NODE : Capabilities.OWN_TIMESTAMPS;
     }
 
+    boolean wasEverConnected() {
+        return everConnected;
+    }
+
     /** Whether the node stamps puts with its own clock. Clients must not follow such timestamps. */
     public boolean stampsItself() {
         return Capabilities.has(lastCapabilities, Capabilities.OWN_TIMESTAMPS);

@@ -3,6 +3,7 @@ package io.quorate.engine.internal.node;
 import io.quorate.ring.NodeFeature;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.Capabilities;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A ring and the nodes behind its indices. Published as one reference, and immutable except that it can be withdrawn. */
@@ -136,6 +137,28 @@ public final class Topology {
             }
         }
         return true;
+    }
+
+    /** Whether the replicas of a slot of the ring keep the versions that they are sent. One that was never reached counts as the others do. */
+    public boolean keepsVersions(final int ringSlot) {
+        boolean isAnyKnown = quorate;
+        for (int i = ring.replicaCount(ringSlot) - 1; i >= 0; i--) {
+            final Node node = nodes[ring.replica(ringSlot, i)];
+            if (dropsVersions(node)) {
+                return false;
+            }
+            isAnyKnown |= node.wasEverConnected();
+        }
+        return isAnyKnown;
+    }
+
+    public boolean allKeepVersions() {
+        return Arrays.stream(nodes).noneMatch(this::dropsVersions);
+    }
+
+    private boolean dropsVersions(final Node node) {
+        return node.wasEverConnected()
+                && (node.stampsItself() || !Capabilities.has(node.capabilities(quorate), Capabilities.WRITER_ID));
     }
 
     private boolean isHealthyQuorateNode(final Node node) {

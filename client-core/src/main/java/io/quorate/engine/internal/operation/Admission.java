@@ -92,6 +92,9 @@ public final class Admission {
         if (replication.isLinearizable()) {
             return unsupported("linearizable operations", describe(operation, key, keyOffset, keyLength));
         }
+        if (operation != OperationCodes.GET && replication.demandsRealTime() && !topology.keepsVersions(ringSlot)) {
+            return unsupported("writes in real-time order", describe(operation, key, keyOffset, keyLength));
+        }
         if (operation == OperationCodes.DELETE && !Capabilities.has(common, Capabilities.TOMBSTONE)) {
             return unsupported("deletes", describe(operation, key, keyOffset, keyLength));
         }

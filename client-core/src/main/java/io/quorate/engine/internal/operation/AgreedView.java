@@ -40,7 +40,7 @@ final class AgreedView implements OperationView {
 
     @Override
     public long writerId() {
-        return keys.areGets() ? agreement.writerId(key) : keys.writerId();
+        return keys.areGets() ? agreement.writerId(key) : keys.writerId(key);
     }
 
     @Override

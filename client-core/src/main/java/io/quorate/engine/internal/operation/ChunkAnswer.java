@@ -97,6 +97,11 @@ final class ChunkAnswer {
         keys.deadlineNs(deadlineNs);
     }
 
+    /** Whether the batch still waits for it. */
+    synchronized boolean isOwed() {
+        return chunk != null;
+    }
+
     /** If this returns false, nothing may be sent. */
     synchronized boolean tryAllowSends() {
         isSent = chunk != null;
@@ -204,7 +209,7 @@ final class ChunkAnswer {
     }
 
     private @Nullable Version sentVersion(final int key) {
-        return isSent && !keys.areGets() ? new Version(keys.timestamp(key), keys.writerId()) : null;
+        return isSent && keys.timestamp(key) != 0 ? new Version(keys.timestamp(key), keys.writerId(key)) : null;
     }
 
     /** Returns what has kept keys from getting their results, or null. */

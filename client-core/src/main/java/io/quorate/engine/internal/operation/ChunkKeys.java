@@ -23,7 +23,8 @@ final class ChunkKeys {
     // The longs of a key.
     private static final int HASH = 0;
     private static final int TIMESTAMP = 1;
-    private static final int LONGS = 2;
+    private static final int WRITER_ID = 2;
+    private static final int LONGS = 3;
 
     // The ints of a key. Its value follows it in the buffer.
     private static final int OFFSET = 0;
@@ -40,7 +41,6 @@ final class ChunkKeys {
     private byte operation;
     private boolean wantsPrevious;
     private boolean hasPlans;
-    private long writerId;
     private long calledNs;
     private long deadlineNs;
     private @Nullable Topology topology;
@@ -67,6 +67,7 @@ final class ChunkKeys {
         System.arraycopy(value, 0, bytes, offset + key.length, value.length);
         final long hash = ring().hash(key, 0, key.length);
         longs[count * LONGS + HASH] = hash;
+        longs[count * LONGS + TIMESTAMP] = 0;
         ints[count * INTS + OFFSET] = offset;
         ints[count * INTS + KEY_LENGTH] = key.length;
         ints[count * INTS + VALUE_LENGTH] = value.length;
@@ -77,11 +78,15 @@ final class ChunkKeys {
 
     /** Gives each write a version of its own, since a key may appear twice. {@code first} is from that clock. */
     void stamp(final long first, final HybridLogicalClock clock) {
-        writerId = clock.writerId();
         for (int key = 0; key < count; key++) {
             // The first has brought the clock up to the present, so the others need not read the time.
-            longs[key * LONGS + TIMESTAMP] = key == 0 ? first : clock.next(0);
+            version(key, key == 0 ? first : clock.next(0), clock.writerId());
         }
+    }
+
+    void version(final int key, final long timestamp, final long writerId) {
+        longs[key * LONGS + TIMESTAMP] = timestamp;
+        longs[key * LONGS + WRITER_ID] = writerId;
     }
 
     /** Lets a get ask the other replicas only for the version. */
@@ -94,7 +99,7 @@ final class ChunkKeys {
     void copyTo(final int key, final OutgoingRequest request, final OperationState state) {
         final int offset = ints[key * INTS + OFFSET];
         final int keyLength = ints[key * INTS + KEY_LENGTH];
-        request.key(buffer.array(), offset, keyLength);
+        copyKeyTo(key, request);
         if (!areGets()) {
             request.value(
                     buffer.array(),
@@ -102,8 +107,12 @@ final class ChunkKeys {
                     ints[key * INTS + VALUE_LENGTH],
                     operation == OperationCodes.DELETE);
             request.wantPrevious(wantsPrevious);
-            state.write().version(timestamp(key), writerId);
+            state.write().version(timestamp(key), writerId(key));
         }
+    }
+
+    void copyKeyTo(final int key, final OutgoingRequest request) {
+        request.key(buffer.array(), ints[key * INTS + OFFSET], ints[key * INTS + KEY_LENGTH]);
     }
 
     /** Prepares a state and a request like those of a single operation with so many replicas. */
@@ -111,12 +120,13 @@ final class ChunkKeys {
             final OperationSetup setup,
             final OperationState state,
             final OutgoingRequest request,
-            final int replicaCount) {
+            final int replicaCount,
+            final boolean hasVersion) {
         setup.prepare(
                 state,
                 request,
                 replicaCount,
-                setup.required(operation, true),
+                setup.required(operation, hasVersion, ring()),
                 setup.confirmCount(operation, ring()),
                 deadlineNs);
     }
@@ -146,10 +156,6 @@ final class ChunkKeys {
 
     boolean hasPlans() {
         return hasPlans;
-    }
-
-    long writerId() {
-        return writerId;
     }
 
     long calledNs() {
@@ -190,6 +196,15 @@ final class ChunkKeys {
 
     long timestamp(final int key) {
         return longs[key * LONGS + TIMESTAMP];
+    }
+
+    long writerId(final int key) {
+        return longs[key * LONGS + WRITER_ID];
+    }
+
+    /** Whether it is a write that has yet to read its key's newest version. */
+    boolean lacksVersion(final int key) {
+        return !areGets() && timestamp(key) == 0;
     }
 
     int ringSlot(final int key) {

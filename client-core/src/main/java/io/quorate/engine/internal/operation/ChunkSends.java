@@ -148,7 +148,7 @@ final class ChunkSends {
 
     /** Bit mask of the replicas whose end has not been delivered. */
     int open(final int key) {
-        return masks[key] >>> OPEN & ONE_BYTE;
+        return key < masks.length ? masks[key] >>> OPEN & ONE_BYTE : 0;
     }
 
     /** Bit mask of the replicas that have surely not applied the request. */

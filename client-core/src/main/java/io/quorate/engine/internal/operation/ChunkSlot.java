@@ -23,6 +23,7 @@ import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -44,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>a cancellation, or the client's close;
  *   <li>before any send: a key that moves to other members, or has too few healthy replicas.
  * </ul>
+ *
+ * <p>Writes first read their {@link ChunkVersions}, and are then stored together. A key that gets too few versions in time is handed over, and
+ * begins anew.
  *
  * <p>The ends of the chunk's sends still arrive here, and are passed on. A send's id has the key's position in place
  * of an attempt number. The chunk is decided when it has no undecided key, and retires when its last send has ended.
@@ -75,6 +79,7 @@ public final class ChunkSlot extends SendingSlot {
     private final OutgoingRequest request = new OutgoingRequest(rules);
     private final ChunkKeys keys = new ChunkKeys();
     private final ChunkSends sends = new ChunkSends();
+    private final ChunkVersions versions = new ChunkVersions();
     private final Agreement agreement = new Agreement(rules);
     private final ChunkAnswer answer;
 
@@ -136,7 +141,10 @@ public final class ChunkSlot extends SendingSlot {
             successors = new long[weight];
         }
         Arrays.fill(successors, NO_SUCCESSOR);
-        sends.reset(weight, keys.ring().nodeCount());
+        sends.reset(
+                weight + (keys.lacksVersion(0) ? ChunkVersions.FIRST_PLACE : 0),
+                keys.ring().nodeCount());
+        versions.clear();
         agreement.reset(weight, keys.areGets());
         permit.clear();
         isDecided = false;
@@ -216,26 +224,71 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     private void sendAll() {
+        final boolean readsFirst = keys.lacksVersion(0);
+        if (!(readsFirst ? answer.isOwed() : answer.tryAllowSends())) {
+            handOverAll(Decision.CANCELLED);
+            return;
+        }
+        final long nowNs = keys.calledNs() + elapsedNs();
+        keys.prepare(setup, rules, request, keys.ring().replicaCount(), true);
+        sends.begin(keys.topology(), nowNs);
+        permit.onSent(weight, keys.deadlineNs() - keys.calledNs(), nowNs);
+        if (readsFirst) {
+            versions.begin(weight, setup.versionQuorum(keys.ring()), nowNs);
+        }
+        final boolean areAllHealthy = keys.topology().areAllHealthy();
+        for (int key = 0; key < weight; key++) {
+            if (keys.ring().formerReplicas(keys.ringSlot(key)) != 0 || !(areAllHealthy || hasHealthyQuorum(key))) {
+                handOverUnsent(key);
+            } else if (readsFirst) {
+                versions.await();
+                keys.copyKeyTo(key, request);
+                send(ChunkVersions.FIRST_PLACE + key, nowNs);
+            } else {
+                keys.copyTo(key, request, rules);
+                send(key, nowNs);
+                if (keys.isPlanned(key)) {
+                    keys.node(key, keys.valueReplica(key)).largeValueSpeed().asked(nowNs);
+                }
+            }
+        }
+        awaitReplies(nowNs);
+    }
+
+    /** Ends the first phase of writes. */
+    private void storeAll() {
+        versions.clear();
+        for (int key = 0; key < weight; key++) {
+            if (answer.isUndecided(key) && !versions.tryStamp(key, setup.versions(), keys)) {
+                handOverUnsent(key);
+            }
+        }
+        hasStragglerLimit = false;
         if (!answer.tryAllowSends()) {
             handOverAll(Decision.CANCELLED);
             return;
         }
         final long nowNs = keys.calledNs() + elapsedNs();
-        keys.prepare(setup, rules, request, keys.ring().replicaCount());
+        if (nowNs - keys.deadlineNs() >= 0) {
+            handOverAll(Decision.DEADLINE);
+            return;
+        }
         sends.begin(keys.topology(), nowNs);
-        permit.onSent(weight, keys.deadlineNs() - keys.calledNs(), nowNs);
-        final boolean areAllHealthy = keys.topology().areAllHealthy();
         for (int key = 0; key < weight; key++) {
-            if (keys.ring().formerReplicas(keys.ringSlot(key)) == 0 && (areAllHealthy || hasHealthyQuorum(key))) {
+            if (answer.isUndecided(key)) {
+                keys.copyTo(key, request, rules);
                 send(key, nowNs);
-                if (keys.isPlanned(key)) {
-                    keys.node(key, keys.valueReplica(key)).largeValueSpeed().asked(nowNs);
-                }
-            } else {
-                permit.releaseOne(nowNs);
-                handOver(key, Decision.NONE);
             }
         }
+        awaitReplies(nowNs);
+    }
+
+    private void handOverUnsent(final int key) {
+        permit.releaseOne(shard.nowNs());
+        handOver(key, Decision.NONE);
+    }
+
+    private void awaitReplies(final long nowNs) {
         final long attemptNs = Math.min(setup.attemptTimeoutNs(), keys.deadlineNs() - nowNs);
         handOverAtNs = nowNs + (keys.hasPlans() ? Math.min(attemptNs / 2, reads.hedgeDueNs(nowNs) - nowNs) : attemptNs);
         shard.wakeAt(this, handOverAtNs);
@@ -249,19 +302,20 @@ public final class ChunkSlot extends SendingSlot {
         return agreement.isPossibleAmong(healthy);
     }
 
-    private void send(final int key, final long nowNs) {
+    /** Sends what {@link #request} holds to every replica. */
+    private void send(final int place, final long nowNs) {
+        final int key = keyAt(place);
         final int replicaCount = keys.ring().replicaCount();
-        keys.copyTo(key, request, rules);
         setup.identify(request, keys.ring().epoch());
         if (isTraced) {
             request.requestId(traces[key].requestIdOr(request.requestId()));
         }
-        sends.beginKey(key, replicaCount, request.requestId());
+        sends.beginKey(place, replicaCount, request.requestId());
         for (int replica = 0; replica < replicaCount; replica++) {
             final int nodeIndex = keys.nodeIndex(key, replica);
-            request.kind(keys.requestKind(key, replica));
+            request.kind(kindAt(place, replica));
             transmit(
-                    idOf(key, replica),
+                    idOf(place, replica),
                     keys.topology(),
                     nodeIndex,
                     sends.rosters()[nodeIndex],
@@ -271,12 +325,29 @@ public final class ChunkSlot extends SendingSlot {
         }
     }
 
-    private long idOf(final int key, final int replica) {
-        return Correlation.of(generation(), index, replica, key);
+    private long idOf(final int place, final int replica) {
+        return Correlation.of(generation(), index, replica, place);
     }
 
-    private static int keyOf(final long correlationId) {
+    /** The position of a key, or that of the read of its version. */
+    private static int placeOf(final long correlationId) {
         return Correlation.attempt(correlationId);
+    }
+
+    private static int keyAt(final int place) {
+        return place % ChunkVersions.FIRST_PLACE;
+    }
+
+    private static boolean isVersionRead(final int place) {
+        return place >= ChunkVersions.FIRST_PLACE;
+    }
+
+    private byte kindAt(final int place, final int replica) {
+        return isVersionRead(place) ? ReplicaRequest.READ_VERSION : keys.requestKind(place, replica);
+    }
+
+    private long sentNsAt(final int place) {
+        return isVersionRead(place) ? versions.sentNs() : sends.sentNs();
     }
 
     /** The shard's cached time may be older than the call. */
@@ -288,12 +359,15 @@ public final class ChunkSlot extends SendingSlot {
 
     @Override
     protected boolean claim(final long correlationId) {
-        return sends.claim(keyOf(correlationId), Correlation.replica(correlationId));
+        return sends.claim(placeOf(correlationId), Correlation.replica(correlationId));
     }
 
     @Override
     protected void noteNotApplied(final long correlationId) {
-        final int key = keyOf(correlationId);
+        final int key = placeOf(correlationId);
+        if (isVersionRead(key)) {
+            return;
+        }
         final int replica = Correlation.replica(correlationId);
         sends.noteNotApplied(key, replica);
         final OperationSlot successor = awaiting(key, replica);
@@ -304,7 +378,7 @@ public final class ChunkSlot extends SendingSlot {
 
     @Override
     protected void noteLost(final long correlationId) {
-        sends.noteLost(keyOf(correlationId), Correlation.replica(correlationId));
+        sends.noteLost(placeOf(correlationId), Correlation.replica(correlationId));
         shard.wakeAt(this, shard.nowNs());
     }
 
@@ -313,17 +387,19 @@ public final class ChunkSlot extends SendingSlot {
         if (!claim(correlationId)) {
             return false;
         }
-        takeReply(keyOf(correlationId), Correlation.replica(correlationId), true, reply);
+        takeReply(placeOf(correlationId), Correlation.replica(correlationId), true, reply);
         return true;
     }
 
     @Override
     protected void onReply(final long correlationId, final ReplicaReply reply) {
-        takeReply(keyOf(correlationId), Correlation.replica(correlationId), false, reply);
+        takeReply(placeOf(correlationId), Correlation.replica(correlationId), false, reply);
     }
 
     private void takeReply(final int key, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
-        if (successors[key] != NO_SUCCESSOR || !tryCount(key, replica, isStoreChecked, reply)) {
+        if (isVersionRead(key)) {
+            takeVersion(key, replica, isStoreChecked, reply);
+        } else if (successors[key] != NO_SUCCESSOR || !tryCount(key, replica, isStoreChecked, reply)) {
             final OperationSlot successor = claimAtSuccessor(key, replica);
             if (successor != null) {
                 successor.onReply(Correlation.firstSend(successors[key], replica), reply);
@@ -333,17 +409,50 @@ public final class ChunkSlot extends SendingSlot {
         afterEvent();
     }
 
+    private void takeVersion(
+            final int place, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
+        final int key = keyAt(place);
+        try {
+            if (!admitsVote(key, replica, isStoreChecked, reply)) {
+                metrics.increment(Counter.FOREIGN_REPLIES);
+                doWithoutVersion(place, replica);
+                return;
+            }
+            if (versions.isReading() && answer.isUndecided(key) && versions.add(key, replica, reply)) {
+                limitStragglers();
+            }
+            record(place, replica, keys.node(key, replica), false, reply);
+        } catch (final Throwable fault) {
+            listener.onFault(EVENT, fault);
+        }
+    }
+
+    /** Hands a key over at once if its other replicas cannot make up for one. */
+    private void doWithoutVersion(final int place, final int replica) {
+        final int key = keyAt(place);
+        if (versions.isReading()
+                && answer.isUndecided(key)
+                && !versions.isPossibleWith(key, sends.open(place) & ~(1 << replica))) {
+            versions.giveUp();
+            handOverUnsent(key);
+        }
+    }
+
+    private boolean admitsVote(
+            final int key, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
+        final int nodeIndex = keys.nodeIndex(key, replica);
+        final long high = reply.incarnationHigh();
+        final long low = reply.incarnationLow();
+        return (isStoreChecked || keys.topology().node(nodeIndex).isItsStore(high, low))
+                && sends.admitsStore(nodeIndex, high, low);
+    }
+
     /** Returns false if the reply needs the key's machine. */
     private boolean tryCount(final int key, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
-        final int nodeIndex = keys.nodeIndex(key, replica);
-        final Node node = keys.topology().node(nodeIndex);
         final boolean isLate = !answer.isUndecided(key);
         boolean isCounted = false;
         try {
-            final long high = reply.incarnationHigh();
-            final long low = reply.incarnationLow();
-            isCounted = (isStoreChecked || node.isItsStore(high, low))
-                    && sends.admitsStore(nodeIndex, high, low)
+            isCounted = admitsVote(key, replica, isStoreChecked, reply)
                     && ((isLate && !keys.areGets())
                             || agreement.add(key, replica, keys.asksVersion(key, replica), reply));
             final boolean decides = isCounted && !isLate && agreement.tryDecide(key);
@@ -351,7 +460,7 @@ public final class ChunkSlot extends SendingSlot {
                 answer.agreed(key, elapsedNs());
             }
             if (isCounted) {
-                record(key, replica, node, isLate, reply);
+                record(key, replica, keys.node(key, replica), isLate, reply);
             }
             if (decides) {
                 recordDecision(key);
@@ -386,8 +495,9 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     private void record(
-            final int key, final int replica, final Node node, final boolean isLate, final ReplicaReply reply) {
-        final long replyNs = Math.max(0, shard.nowNs() - sends.sentNs());
+            final int place, final int replica, final Node node, final boolean isLate, final ReplicaReply reply) {
+        final int key = keyAt(place);
+        final long replyNs = Math.max(0, shard.nowNs() - sentNsAt(place));
         if (!shard.traffic().isRepeat(node, replyNs)) {
             shard.traffic().replied(node, replyNs);
             accounting.heard(node, shard.nowNs(), replyNs, reply);
@@ -402,8 +512,8 @@ public final class ChunkSlot extends SendingSlot {
         if (isLate) {
             noteLateReply(node, replyNs);
         }
-        if (isTraced) {
-            traces[key].replied(node.name(), keys.requestKind(key, replica), replyNs, elapsedNs());
+        if (isTraced && successors[key] == NO_SUCCESSOR) {
+            traces[key].replied(node.name(), kindAt(place, replica), replyNs, elapsedNs());
         }
     }
 
@@ -415,29 +525,19 @@ public final class ChunkSlot extends SendingSlot {
 
     @Override
     protected void onFailure(final long correlationId, final int fate, final int code, final @Nullable String detail) {
-        takeFailure(keyOf(correlationId), Correlation.replica(correlationId), fate, code, detail);
+        takeFailure(placeOf(correlationId), Correlation.replica(correlationId), fate, code, detail);
         afterEvent();
     }
 
     private void takeFailure(
             final int key, final int replica, final int fate, final int code, final @Nullable String detail) {
         final int end = QuorumMachine.fateOf(fate, code);
-        if (successors[key] == NO_SUCCESSOR
+        if (isVersionRead(key)) {
+            recordFailure(key, replica, end, code, detail);
+            doWithoutVersion(key, replica);
+        } else if (successors[key] == NO_SUCCESSOR
                 && (!answer.isUndecided(key) || canDoWithout(key, replica, end, code, detail))) {
-            try {
-                final Node node = keys.node(key, replica);
-                node.failedInEpoch(keys.ring().epoch(), code);
-                if (!isDecided && !isOut(node, code)) {
-                    limitStragglers();
-                }
-                accounting.failed(node, keys.operation(), sends.sentNs(), shard.nowNs(), end, code, detail);
-                if (isTraced) {
-                    traces[key].failed(
-                            node.name(), keys.requestKind(key, replica), shard.nowNs() - sends.sentNs(), code);
-                }
-            } catch (final Throwable fault) {
-                listener.onFault(EVENT, fault);
-            }
+            recordFailure(key, replica, end, code, detail);
         } else {
             final OperationSlot successor = claimAtSuccessor(key, replica);
             if (successor != null) {
@@ -445,6 +545,24 @@ public final class ChunkSlot extends SendingSlot {
             }
         }
         sends.end(key, replica);
+    }
+
+    private void recordFailure(
+            final int place, final int replica, final int end, final int code, final @Nullable String detail) {
+        try {
+            final int key = keyAt(place);
+            final Node node = keys.node(key, replica);
+            node.failedInEpoch(keys.ring().epoch(), code);
+            if (!isDecided && !isOut(node, code) && isVersionRead(place) == versions.isReading()) {
+                limitStragglers();
+            }
+            accounting.failed(node, keys.operation(), sentNsAt(place), shard.nowNs(), end, code, detail);
+            if (isTraced && successors[key] == NO_SUCCESSOR) {
+                traces[key].failed(node.name(), kindAt(place, replica), shard.nowNs() - sentNsAt(place), code);
+            }
+        } catch (final Throwable fault) {
+            listener.onFault(EVENT, fault);
+        }
     }
 
     /** A machine does not retry such a replica while the others suffice. */
@@ -492,6 +610,7 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     private void handOverAll(final int verdict) {
+        versions.clear();
         if (permit.isQueued()) {
             permit.endWait();
             leaveWindow();
@@ -574,12 +693,14 @@ public final class ChunkSlot extends SendingSlot {
 
     private void checkSends() {
         final long nowNs = shard.nowNs();
+        if (versions.isReading() && nowNs - handOverAtNs >= 0) {
+            storeAll();
+        }
         final long sinceSentNs = nowNs - sends.sentNs();
         final boolean isDue = isDecided || nowNs - handOverAtNs >= 0;
         for (int key = 0; key < weight; key++) {
-            for (int rest = sends.open(key); rest != 0; rest &= rest - 1) {
-                checkSend(key, Integer.numberOfTrailingZeros(rest), sinceSentNs >= setup.attemptTimeoutNs());
-            }
+            checkSendsAt(key);
+            checkSendsAt(ChunkVersions.FIRST_PLACE + key);
             if (isDisowned) {
                 disown(key);
             } else if (isDue && answer.isUndecided(key)) {
@@ -598,17 +719,31 @@ public final class ChunkSlot extends SendingSlot {
         shard.wakeAt(this, isDue ? (isDisowned ? nowNs + 1 : nextAttemptNs) | Shard.COARSE_TICK_MASK_NS : handOverAtNs);
     }
 
-    private void checkSend(final int key, final int replica, final boolean isOld) {
-        if (sends.takeLost(key, replica)) {
-            takeFailure(key, replica, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_UNKNOWN, Shards.NOT_TAKEN);
-        } else if (isOld && !isNeeded(key, replica) && keys.node(key, replica).isSilent(shard.nowNs())) {
+    private void checkSendsAt(final int place) {
+        for (int rest = sends.open(place); rest != 0; rest &= rest - 1) {
+            checkSend(
+                    place,
+                    Integer.numberOfTrailingZeros(rest),
+                    shard.nowNs() - sentNsAt(place) >= setup.attemptTimeoutNs());
+        }
+    }
+
+    private void checkSend(final int place, final int replica, final boolean isOld) {
+        if (sends.takeLost(place, replica)) {
+            takeFailure(place, replica, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_UNKNOWN, Shards.NOT_TAKEN);
+        } else if (isOld
+                && !isNeeded(place, replica)
+                && keys.node(keyAt(place), replica).isSilent(shard.nowNs())) {
             // A client's close waits for the last send to end.
-            fail(idOf(key, replica), ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, SILENT);
+            fail(idOf(place, replica), ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, SILENT);
         }
     }
 
     /** Whether the end of a send can still decide its key. */
     private boolean isNeeded(final int key, final int replica) {
+        if (isVersionRead(key)) {
+            return versions.isReading();
+        }
         final OperationSlot successor = awaiting(key, replica);
         return successor == null ? answer.isUndecided(key) : successor.state().decision() == Decision.NONE;
     }
@@ -641,6 +776,12 @@ public final class ChunkSlot extends SendingSlot {
 
     /** A successor has a lingering place of its own, and keeps its sends. Further ticks see when it lets them go. */
     private void disown(final int key) {
+        final int versionRead = ChunkVersions.FIRST_PLACE + key;
+        for (int rest = sends.open(versionRead); rest != 0; rest &= rest - 1) {
+            if (sends.claim(versionRead, Integer.numberOfTrailingZeros(rest))) {
+                sends.end(versionRead, Integer.numberOfTrailingZeros(rest));
+            }
+        }
         final int open = sends.open(key);
         for (int rest = open; rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
@@ -676,6 +817,13 @@ public final class ChunkSlot extends SendingSlot {
 
     /** The last step of every event. After it, the slot may belong to another thread. */
     private void afterEvent() {
+        if (versions.isComplete()) {
+            try {
+                storeAll();
+            } catch (final Throwable fault) {
+                lookAgainAfter(fault);
+            }
+        }
         if (!isDecided && answer.isComplete()) {
             decide();
         }

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Starts chunks, on the caller's thread: checks, copies and places their keys, and gives writes their versions.
+ * Starts chunks, on the caller's thread: checks, copies and places their keys, and gives writes in clock order their versions.
  * Whatever needs an error or a wait is left to {@link OperationStart}.
  *
  * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None in steady state.
@@ -68,7 +68,7 @@ public final class ChunkStart {
     /** See {@link Engine#takesChunks}. */
     public boolean takes(final OperationKind kind) {
         final Topology current = topology.get();
-        final boolean asksAllAtOnce = kind == OperationKind.GET ? reads.asksAll() : !replication.isLinearizable();
+        final boolean asksAllAtOnce = kind != OperationKind.GET || reads.asksAll();
         return asksAllAtOnce && current != null && current.areAllQuorateNodes();
     }
 
@@ -116,7 +116,7 @@ public final class ChunkStart {
         while (isAdded && keys.count() < chunk.offeredCount()) {
             isAdded = tryAddNext(keys, chunk);
         }
-        if (!keys.areGets()) {
+        if (!keys.areGets() && !replication.readsFirst(keys.ring())) {
             final HybridLogicalClock clock = stamps.clock();
             keys.stamp(stamps.next(clock), clock);
         }

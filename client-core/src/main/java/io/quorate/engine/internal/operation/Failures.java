@@ -114,7 +114,8 @@ final class Failures {
                     what + " was refused: its version is dated "
                             + dateOf(state.write().timestamp())
                             + ", too far ahead of the nodes' clocks; correct the wrong clock" + list(answers),
-                    details(outcome, version, false, answers));
+                    details(outcome, version, false, answers),
+                    versionAhead(state, facts.wallMs()));
         }
         return switch (state.decision()) {
             case Decision.CANCELLED ->
@@ -137,7 +138,8 @@ final class Failures {
                                 + "; they may be at most " + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS
                                 + " ms apart: correct the wrong clock. If all are right by now, see 'quorate cluster reset-clock --help'"
                                 + list(answers),
-                        details(outcome, version, false, answers));
+                        details(outcome, version, false, answers),
+                        versionAhead(state, state.write().nodeWallMs()));
             case Decision.REPLICAS -> ofReplicas(facts, state, what, details(outcome, version, true, answers));
             default -> quorumNotMet(facts, state, what, details(outcome, version, true, answers));
         };
@@ -153,6 +155,14 @@ final class Failures {
             refusals += facts.failures().code(i) == ReplicaListener.CODE_CLOCK_AHEAD ? 1 : 0;
         }
         return refusals > facts.replicaCount() - state.needed();
+    }
+
+    /** The newest version that a write has read, if that is too far ahead of a wall clock. */
+    private static @Nullable Version versionAhead(final OperationState state, final long wallMs) {
+        final long seen = state.write().seenTimestamp();
+        return HybridLogicalClock.wallMsOf(seen) - wallMs > HybridLogicalClock.DEFAULT_MAX_AHEAD_MS
+                ? new Version(seen, state.write().seenWriterId())
+                : null;
     }
 
     private static Instant dateOf(final long timestamp) {

@@ -57,7 +57,7 @@ public final class HandOver {
             fill(slot, keys, sends, key);
             slot.describeUntraced(keys.operation(), successor == null ? 0 : keys.bytesOf(key));
             slot.open(
-                    keys.areGets() ? protocol.get() : protocol.put(),
+                    keys.areGets() ? protocol.get() : keys.lacksVersion(key) ? protocol.readingPut() : protocol.put(),
                     keys.calledNs(),
                     !keys.areGets() && isSent(sends, key));
             return slot;
@@ -77,7 +77,7 @@ public final class HandOver {
         final int ringSlot = keys.ringSlot(key);
         final int replicaCount = keys.ring().replicaCount(ringSlot);
         final boolean areHealthy = topology.areHealthy(ringSlot);
-        keys.prepare(setup, slot.state(), slot.request(), replicaCount);
+        keys.prepare(setup, slot.state(), slot.request(), replicaCount, !keys.lacksVersion(key));
         keys.copyTo(key, slot.request(), slot.state());
         setup.identify(slot.request(), keys.ring().epoch());
         if (isSent(sends, key)) {

@@ -6,10 +6,8 @@ import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.internal.OperationState;
-import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
-import io.quorate.version.HybridLogicalClock;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -28,6 +26,7 @@ public final class OperationSetup {
     private final Env env;
     private final Admission admission;
     private final Stamps stamps;
+    private final CallOrder versions;
     private final OperationAccounting accounting;
     private final AtomicLong requestIds;
 
@@ -45,6 +44,7 @@ public final class OperationSetup {
         this.env = env;
         this.admission = admission;
         this.stamps = stamps;
+        this.versions = new CallOrder(stamps);
         this.accounting = accounting;
         this.requestIds = new AtomicLong(env.random() & -IDS_PER_BLOCK);
     }
@@ -89,10 +89,21 @@ public final class OperationSetup {
     }
 
     /** The number of replies or acks that the operation's next phase needs. */
-    int required(final byte operation, final boolean hasVersion) {
+    int required(final byte operation, final boolean hasVersion, final RingSnapshot ring) {
+        if (operation == OperationCodes.PUT || operation == OperationCodes.DELETE) {
+            return hasVersion ? replication.get().writeQuorum() : versionQuorum(ring);
+        }
         return operation == OperationCodes.GET || !hasVersion
                 ? replication.get().readQuorum()
                 : replication.get().writeQuorum();
+    }
+
+    int versionQuorum(final RingSnapshot ring) {
+        return replication.versionQuorum(ring);
+    }
+
+    CallOrder versions() {
+        return versions;
     }
 
     /** The number of replicas that must hold a get's result, or of acks that a put or a phase finally needs. */
@@ -118,24 +129,5 @@ public final class OperationSetup {
         return admission.tooFewMembers(operation, current.ring(), key, 0, key.length) == null
                 && admission.incapable(operation, current, ringSlot, key, 0, key.length, value, 0, value.length)
                         == null;
-    }
-
-    /** Gives an operation a version above a timestamp; false if the clocks differ too much for the nodes to accept it. */
-    boolean stamp(final OperationState state, final long aboveTimestamp, final long nodeWallMs) {
-        final long wallMs = env.wallMs();
-        final HybridLogicalClock clock = stamps.clock();
-        final long newestMs = Math.max(
-                wallMs,
-                Math.max(HybridLogicalClock.wallMsOf(clock.latest()), HybridLogicalClock.wallMsOf(aboveTimestamp)));
-        // Check before the logical clock advances: a time that the nodes refuse would stay in it after the wall clock
-        // has been corrected.
-        if (nodeWallMs != 0 && newestMs - nodeWallMs > HybridLogicalClock.DEFAULT_MAX_AHEAD_MS) {
-            return false;
-        }
-        if (!clock.observe(aboveTimestamp, Clocks.followFromMs(wallMs, nodeWallMs))) {
-            return false;
-        }
-        state.write().version(clock.next(wallMs), clock.writerId());
-        return true;
     }
 }

@@ -83,6 +83,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private final LastFailures failures = new LastFailures();
     private final Sends sends = new Sends();
     private final Replicas replicas = new Replicas();
+    private final PendingWrite pending = new PendingWrite();
     private byte operation;
 
     private final DecisionView view = new DecisionView(this, request, state);
@@ -195,6 +196,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
                     Capabilities.has(capabilities, Capabilities.WRITER_ID),
                     Capabilities.has(capabilities, Capabilities.OWN_TIMESTAMPS),
                     node.isUnhealthy());
+            if (!Capabilities.has(capabilities, Capabilities.READ_VERSION)) {
+                state.write().readWholeValues();
+            }
         }
     }
 
@@ -217,6 +221,12 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     void planWrite(final long ofKeyHash, final long bytes) {
         permit.sizes().onWritten(ofKeyHash, SizeClass.of(bytes));
         permit.choose(ofKeyHash, bytes);
+    }
+
+    /** Makes a write that has no version yet get one above the earlier writes of its key. The last step before {@link #start}. */
+    void enterCallOrder(final long ofKeyHash) {
+        request.showKey(ofKeyHash, pending);
+        setup.versions().enter(pending);
     }
 
     /**
@@ -381,6 +391,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     /** Releases the slot without an operation, if preparing or starting it has failed. */
     void giveUp() {
         right.tryTake(right.read());
+        leaveCallOrder();
         clearOperation();
         slots.release(this);
     }
@@ -555,7 +566,17 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     @Override
     public boolean stamp(final long aboveTimestamp, final long nodeWallMs) {
-        return setup.stamp(state, aboveTimestamp, nodeWallMs) && right.tryAllowWrite();
+        if (!setup.versions().stamp(pending, aboveTimestamp, nodeWallMs)) {
+            return false;
+        }
+        state.write().version(pending.timestamp(), pending.writerId());
+        return right.tryAllowWrite();
+    }
+
+    private void leaveCallOrder() {
+        setup.versions().leave(pending);
+        pending.clear();
+        pending.releaseKey(keptBytes());
     }
 
     @Override
@@ -847,7 +868,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         failures.clear();
         state.restart(
                 ring.replicaCount(ringSlot),
-                setup.required(operation, state.write().isStoring()),
+                setup.required(operation, state.write().isStoring(), ring),
                 setup.confirmCount(operation, ring));
         request.restart(ring.epoch());
         replicas(current, ringSlot);
@@ -909,7 +930,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     @Override
     public void decide(final int decision) {
-
+        if (operation != OperationCodes.GET) {
+            leaveCallOrder();
+        }
         // Before it leaves the count of undecided operations, so that a drain never misses it in both counts.
         shard.onDecided(this);
         request.dropCopies(operation, accounting);

@@ -18,6 +18,7 @@ import io.quorate.error.ClientClosedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.QuorateException;
+import io.quorate.quorum.internal.OperationLimits;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;
@@ -148,6 +149,10 @@ public final class OperationStart {
             prepare(slot, operation, current.ring(), ringSlot, false, nowNs, timeoutNs);
             if (intent == Intent.CONFIRM) {
                 slot.state().confirmAlways();
+                // It may be the read of a new version.
+                slot.state()
+                        .needAtLeast(
+                                replication.readsFirst(current, ringSlot) ? setup.versionQuorum(current.ring()) : 0);
             }
             slot.request().key(key, keyOffset, keyLength);
             slot.replicas(current, ringSlot, areHealthy, rosters(loop, current));
@@ -215,7 +220,8 @@ public final class OperationStart {
 
         // Before anything is acquired, because a clock out of range throws.
         final boolean isNew = intent == Intent.NEW;
-        final boolean hasVersion = !isNew || !replication.isLinearizable();
+        final boolean hasVersion = !isNew
+                || !(areHealthy ? replication.readsFirst(current.ring()) : replication.readsFirst(current, ringSlot));
         final HybridLogicalClock clock = stamps.clock();
         final long timestamp = isNew && hasVersion ? stamps.next(clock) : given.timestamp();
         final long bytes = (long) keyLength + valueLength;
@@ -235,7 +241,7 @@ public final class OperationStart {
                 slot.state().sentBefore();
             } else if (intent == Intent.PURGE) {
                 slot.request().purge();
-                slot.state().needAll();
+                slot.state().needAtLeast(OperationLimits.MAX_REPLICAS);
             }
             if (hasVersion) {
                 slot.state().write().version(timestamp, isNew ? clock.writerId() : given.writerId());
@@ -247,7 +253,10 @@ public final class OperationStart {
             slot.planWrite(keyHash, bytes);
             slot.describe(operation, bytes);
             accounting.begun(operation, 1);
-            return slot.start(hasVersion ? protocol.put() : protocol.linearizablePut(), keyHash, nowNs);
+            if (!hasVersion) {
+                slot.enterCallOrder(keyHash);
+            }
+            return slot.start(hasVersion ? protocol.put() : protocol.readingPut(), keyHash, nowNs);
         } catch (final Throwable fault) {
             giveUp(slot, bytes);
             throw fault;
@@ -345,7 +354,7 @@ public final class OperationStart {
                 slot.state(),
                 slot.request(),
                 ring.replicaCount(ringSlot),
-                setup.required(operation, hasVersion),
+                setup.required(operation, hasVersion, ring),
                 setup.confirmCount(operation, ring),
                 nowNs + timeoutNs);
         setup.identify(slot.request(), ring.epoch());

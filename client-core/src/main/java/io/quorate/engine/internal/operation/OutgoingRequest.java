@@ -181,6 +181,11 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
         }
     }
 
+    /** Its value must be set, since that may move the key. */
+    void showKey(final long keyHash, final PendingWrite write) {
+        write.key(keyHash, buffer.array(), KEY_OFFSET, keyLength);
+    }
+
     byte[] copyOfKey() {
         final byte[] key = new byte[keyLength];
         buffer.view().get(KEY_OFFSET, key);

@@ -2,8 +2,7 @@ package io.quorate.engine.internal.operation;
 
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;
-import io.quorate.version.Version;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The source of new versions: a logical clock whose timestamps are unique for its writer id.
@@ -12,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Stamps {
 
+    private static final long US_PER_MS = 1_000;
+
     private final Env env;
+    private final AtomicLong unfollowedCount = new AtomicLong();
     private volatile HybridLogicalClock clock;
 
     public Stamps(final Env env) {
@@ -31,10 +33,41 @@ public final class Stamps {
         return wallUs == Env.NO_MICROSECONDS ? stamping.next(env.wallMs()) : stamping.nextAtUs(wallUs);
     }
 
-    /** A version for a write that begins later; null if the clock cannot get above the given timestamp. */
-    public @Nullable Version newVersion(final long aboveTimestamp) {
+    /** The wall clock, in microseconds since 1970. */
+    long wallUs() {
+        final long wallUs = env.wallUs();
+        return wallUs == Env.NO_MICROSECONDS ? env.wallMs() * US_PER_MS : wallUs;
+    }
+
+    /**
+     * Whether nodes would refuse a version above a timestamp. To be asked before the clock advances: a time that they refuse would stay in it after
+     * the wall clock has been corrected.
+     */
+    boolean isTooFarAhead(final long aboveTimestamp, final long wallUs, final long nodeWallMs) {
+        final long aboveMs = HybridLogicalClock.wallMsOf(aboveTimestamp);
+        final long ownMs = Math.max(wallUs / US_PER_MS, HybridLogicalClock.wallMsOf(clock.latest()));
+        return aboveMs == HybridLogicalClock.MAX_WALL_MS
+                || (nodeWallMs != 0 && Math.max(aboveMs, ownMs) - nodeWallMs > HybridLogicalClock.DEFAULT_MAX_AHEAD_MS);
+    }
+
+    /**
+     * Gives a write a version above a timestamp.
+     *
+     * <p>The clock does not follow one that is far ahead of the wall clock: if that version is wrong, the writes of all other keys would fail. But
+     * the wall clock may be the wrong one, so the write goes on. It takes the next timestamp, and a writer id of its own, since another write may
+     * take that timestamp too.
+     *
+     * @return whether the version is from the clock
+     */
+    boolean stamp(final PendingWrite write, final long aboveTimestamp, final long wallUs) {
         final HybridLogicalClock stamping = clock;
-        return stamping.observe(aboveTimestamp, env.wallMs()) ? new Version(next(stamping), stamping.writerId()) : null;
+        if (Long.compareUnsigned(aboveTimestamp, stamping.latest()) <= 0
+                || stamping.observe(aboveTimestamp, wallUs / US_PER_MS)) {
+            write.version(stamping.nextAtUs(wallUs), stamping.writerId());
+            return true;
+        }
+        write.version(aboveTimestamp + 1, stamping.writerId() + unfollowedCount.incrementAndGet());
+        return false;
     }
 
     /**

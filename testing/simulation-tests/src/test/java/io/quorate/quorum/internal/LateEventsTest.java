@@ -57,7 +57,7 @@ class LateEventsTest {
         kind = newKind;
         machine = switch (kind) {
             case GET -> GetMachine.INSTANCE;
-            case PUT -> PutMachine.LINEARIZABLE;
+            case PUT -> PutMachine.READING;
             case STAMPED_PUT -> PutMachine.STAMPED;
         };
         begin(required, confirm);

@@ -317,7 +317,7 @@ final class ModelOperation {
     private QuorumMachine machine() {
         return switch (setting.kind()) {
             case GET -> setting.get();
-            case PUT -> PutMachine.LINEARIZABLE;
+            case PUT -> PutMachine.READING;
             case STAMPED_PUT -> PutMachine.STAMPED;
         };
     }

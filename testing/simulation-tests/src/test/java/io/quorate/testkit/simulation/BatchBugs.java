@@ -50,7 +50,10 @@ final class BatchBugs {
             bug(
                     "FOREIGN_STORE_VOTES",
                     seed("batchesAsSingles", 4),
-                    in("ChunkSlot", "(isStoreChecked || node.isItsStore(high, low))", "true")),
+                    in(
+                            "ChunkSlot",
+                            "(isStoreChecked || keys.topology().node(nodeIndex).isItsStore(high, low))",
+                            "true")),
             bug(
                     "ONE_STORE_VOTES_TWICE",
                     script(BatchScriptsTest.class, "shouldGiveOneVoteWhenTwoMembersHaveOneStore"),
@@ -58,7 +61,7 @@ final class BatchBugs {
             bug(
                     "MOVING_KEY_ASKS_NEW_MEMBERS_ALONE",
                     seed("batches", 252),
-                    in("ChunkSlot", "keys.ring().formerReplicas(keys.ringSlot(key)) == 0", "true")),
+                    in("ChunkSlot", "keys.ring().formerReplicas(keys.ringSlot(key)) != 0", "false")),
             bug(
                     "WRITES_SHARE_A_VERSION",
                     seed("batches", 0),
@@ -66,10 +69,7 @@ final class BatchBugs {
             bug(
                     "HAND_OVER_CHANGES_THE_VERSION",
                     seed("batchesAsSingles", 0),
-                    in(
-                            "HandOver",
-                            "slot.request().requestId(sends.requestId(key));",
-                            "setup.stamp(slot.state(), 0, 0);")),
+                    in("HandOver", "slot.request().requestId(sends.requestId(key));", "slot.stamp(0, 0);")),
             bug(
                     "HAND_OVER_TAKES_NEW_ROSTERS",
                     script(BatchScriptsTest.class, "shouldCountNoOldAckWhenARosterChangesBeforeTheHandOver"),
@@ -113,7 +113,7 @@ final class BatchBugs {
             bug(
                     "CANCELLED_WRITE_NOT_APPLIED",
                     script(BatchScriptsTest.class, "shouldKeepWhatHasAgreedAndDoubtTheRestWhenACallbackCancels"),
-                    in("ChunkAnswer", "isSent && !keys.areGets()", "false")),
+                    in("ChunkAnswer", "isSent && keys.timestamp(key) != 0", "false")),
             bug(
                     "WINDOW_COUNTS_CHUNKS",
                     script(BatchScriptsTest.class, "shouldSendNoMoreThanTheWindowWhenBatchesPileUp"),

@@ -28,7 +28,6 @@ final class BatchSimulationTest {
     private static final Set<FaultClass> IN_EVERY_SEED =
             Set.of(FaultClass.DROP, FaultClass.LOST_STORE, FaultClass.MEMBER_CHANGE);
 
-    /** Linearizable writes take no chunks, so most seeds have the default level. */
     private static final List<Consistency> LEVELS = List.of(
             Consistency.QUORUM, Consistency.QUORUM, Consistency.QUORUM, Consistency.LINEARIZABLE, Consistency.EVENTUAL);
 

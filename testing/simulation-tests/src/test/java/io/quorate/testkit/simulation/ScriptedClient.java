@@ -15,6 +15,7 @@ import io.quorate.testkit.FakeEnv;
 import io.quorate.testkit.FakeReplica;
 import io.quorate.testkit.FakeTransport;
 import io.quorate.testkit.TestReply;
+import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
@@ -42,6 +43,14 @@ final class ScriptedClient implements AutoCloseable, ReplyListener {
             final int count,
             final IntToLongFunction storeOfReplica,
             final UnaryOperator<QuorateClientBuilder> options) {
+        this(count, storeOfReplica, options, Capabilities.QUORATE_NODE);
+    }
+
+    ScriptedClient(
+            final int count,
+            final IntToLongFunction storeOfReplica,
+            final UnaryOperator<QuorateClientBuilder> options,
+            final long capabilities) {
         final FakeTransport transport = new FakeTransport();
         final List<String> names =
                 IntStream.range(0, count).mapToObj(i -> "node-" + i + ":1").toList();
@@ -56,7 +65,7 @@ final class ScriptedClient implements AutoCloseable, ReplyListener {
                         .text(),
                 0);
         for (int i = 0; i < count; i++) {
-            replicas.add(transport.replica(names.get(i)));
+            replicas.add(transport.replica(names.get(i), capabilities));
             tell(i, ring, storeOfReplica.applyAsLong(i));
         }
         client = options.apply(QuorateClient.builder()

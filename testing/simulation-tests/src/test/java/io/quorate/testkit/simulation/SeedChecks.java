@@ -54,6 +54,10 @@ final class SeedChecks {
         }
     }
 
+    static void writes(final long seed) {
+        assertEquals(List.of(), WriteOrderSimulationTest.run(seed).violations());
+    }
+
     static void batchesAsSingles(final long seed) {
         new BatchAsSinglesTest().compare(seed);
     }

@@ -20,7 +20,8 @@ final class SourceBugs {
             Map.entry("near", NearBugs.ALL),
             Map.entry("recordCache", RecordCacheBugs.ALL),
             Map.entry("set", SetBugs.ALL),
-            Map.entry("turn", TurnBugs.ALL));
+            Map.entry("turn", TurnBugs.ALL),
+            Map.entry("write", WriteBugs.ALL));
 
     private SourceBugs() {}
 

@@ -55,7 +55,9 @@ final class ClientProcess {
                 policy,
                 timing,
                 limits,
-                config.reads());
+                config.reads(),
+                config.start(),
+                config.writeOrder());
         return new ClientProcess(other, protocol, process, newParts);
     }
 

@@ -82,7 +82,7 @@ public enum FaultClass {
         return setsClientClocksApart() || this == NODE_CLOCK_JUMP || this == NODE_CLOCK_DRIFT;
     }
 
-    /** {@return whether it sets clients' clocks apart, which {@code QUORUM} excludes} */
+    /** {@return whether it sets clients' clocks apart, which writes in clock order exclude} */
     public boolean setsClientClocksApart() {
         return this == CLIENT_CLOCK_JUMP || this == CLIENT_CLOCK_DRIFT;
     }

@@ -18,7 +18,7 @@ final class NewVersionPerRetry extends AlteredMachine {
     private final IdentityHashMap<OperationState, Integer> stored = new IdentityHashMap<>();
 
     NewVersionPerRetry() {
-        super(PutMachine.LINEARIZABLE);
+        super(PutMachine.READING);
     }
 
     @Override

@@ -18,7 +18,7 @@ public enum PlantedBug {
     EVENTUAL_WITHOUT_REPAIR,
     /** Clients are {@code EVENTUAL} and repair in the background, and are judged as linearizable. */
     EVENTUAL_WITH_REPAIR,
-    /** Clients are {@code QUORUM} and their clocks differ by up to 50 ms either way. */
+    /** Clients write in clock order, and their clocks differ by up to 50 ms either way. */
     QUORUM_WITH_SKEW,
     /** Nodes reply before the data in their reply is synced, and lose power. */
     ACK_BEFORE_SYNC,

@@ -66,7 +66,7 @@ record SeedRun(@Nullable SimulationReport report, @Nullable SimulationFailure fa
         return switch (options.consistency()) {
             case LINEARIZABLE -> quorumsMeet;
             case EVENTUAL -> false;
-            case QUORUM -> quorumsMeet && clocksAgree(options);
+            case QUORUM -> quorumsMeet && (options.writesReadFirst() || clocksAgree(options));
         };
     }
 

@@ -8,6 +8,7 @@ import io.quorate.call.internal.ViewCopy;
 import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.QuorumEngine;
+import io.quorate.error.ClockSkewException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
@@ -56,6 +57,9 @@ final class SimulatedClient {
         /** The version of a write that was resent because its outcome was unknown. */
         private @Nullable Version resumed;
 
+        /** Its number among the client's single calls; 0 in a batch. */
+        private long call;
+
         private boolean decided;
 
         Pending(
@@ -86,6 +90,7 @@ final class SimulatedClient {
     private final SimulatedWorld world;
     private final Workload workload;
     private final HistoryRecorder recorder;
+    private final CallOrderCheck callOrder;
     private final ClientProcess client;
     private final SimulatedProcess process;
     private final SeededRandom random;
@@ -104,6 +109,7 @@ final class SimulatedClient {
         this.world = world;
         this.workload = workload;
         this.recorder = recorder;
+        this.callOrder = new CallOrderCheck(recorder.violations()::add);
         this.client = client;
         this.process = client.process();
         this.number = number;
@@ -223,6 +229,7 @@ final class SimulatedClient {
         final byte[] keyBytes = key.getBytes(StandardCharsets.US_ASCII);
         final byte[] valueBytes = value == null ? NO_VALUE : workload.encode(value);
         final Pending pending = invoked(lane, key, kind, value, timeoutNs, then);
+        pending.call = callOrder.nextCall();
         running.begin(
                 kindOf(kind),
                 keyBytes,
@@ -243,6 +250,9 @@ final class SimulatedClient {
             final QuorateException error = view.error();
             if (error != null) {
                 world.note(() -> name + " failed: " + error);
+            }
+            if (error instanceof ClockSkewException) {
+                callOrder.onClockError();
             }
             if (pending.decided) {
                 throw new IllegalStateException(
@@ -275,6 +285,7 @@ final class SimulatedClient {
                     world.stampNs(),
                     pending.resumed,
                     view);
+            callOrder.onReturn(pending.call, operation);
             world.note(() -> name + " is told " + operation);
         } catch (final RuntimeException e) {
             // The engine would only log the exception and continue.

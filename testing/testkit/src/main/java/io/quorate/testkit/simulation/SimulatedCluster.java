@@ -4,6 +4,7 @@ import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
 import io.quorate.node.NodeConfig;
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
@@ -342,6 +343,8 @@ final class SimulatedCluster {
                 policy,
                 timing,
                 limits,
-                reads);
+                reads,
+                EngineConfig.Start.DEFAULT,
+                options.plantedBug() == PlantedBug.QUORUM_WITH_SKEW ? WriteOrder.CLOCK : null);
     }
 }

@@ -358,9 +358,9 @@ public final class Simulation {
         final Protocol right = Protocol.QUORATE;
         return switch (bug) {
             case UNCONFIRMED_GETS ->
-                new Protocol(right.get(), right.put(), right.linearizablePut(), (replicas, readQuorum) -> 1);
+                new Protocol(right.get(), right.put(), right.readingPut(), (replicas, readQuorum) -> 1);
             case CONFIRMED_BY_R ->
-                new Protocol(right.get(), right.put(), right.linearizablePut(), (replicas, readQuorum) -> readQuorum);
+                new Protocol(right.get(), right.put(), right.readingPut(), (replicas, readQuorum) -> readQuorum);
             case RETRY_TAKES_NEW_VERSION ->
                 new Protocol(right.get(), right.put(), new NewVersionPerRetry(), right.confirmCount());
             case VERSION_VOTES_WITHOUT_VALUE -> withGet(FaultyGet.VERSION_VOTES_WITHOUT_VALUE);
@@ -370,7 +370,7 @@ public final class Simulation {
                 new Protocol(
                         new BudgetOnly(right.get()),
                         new BudgetOnly(right.put()),
-                        new BudgetOnly(right.linearizablePut()),
+                        new BudgetOnly(right.readingPut()),
                         right.confirmCount());
             default -> right;
         };
@@ -378,7 +378,7 @@ public final class Simulation {
 
     private static Protocol withGet(final QuorumMachine get) {
         final Protocol right = Protocol.QUORATE;
-        return new Protocol(get, right.put(), right.linearizablePut(), right.confirmCount());
+        return new Protocol(get, right.put(), right.readingPut(), right.confirmCount());
     }
 
     /** Whom gets ask, and for what. Bugs in other parts are looked for with gets that ask all replicas for values. */

@@ -1,5 +1,7 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.engine.Replication;
+import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.SeededRandom;
@@ -287,6 +289,15 @@ public record SimulationOptions(
                 + (plantedBug == PlantedBug.NONE ? "" : ", bug " + plantedBug);
     }
 
+    /** Whether writes read their key's version first, so that no clock decides their order. */
+    boolean writesReadFirst() {
+        return readsFirst(consistency, replicationFactor, writeQuorum);
+    }
+
+    private static boolean readsFirst(final Consistency level, final int n, final int w) {
+        return new CurrentReplication(new Replication(RingConfig.DEFAULT, w, w, level), null).readsFirst(n);
+    }
+
     private static void checkRange(final String name, final long value, final long low, final long high) {
         if (value < low || value > high) {
             throw new IllegalArgumentException(name + "=" + value + " must be " + low + " to " + high);
@@ -472,7 +483,7 @@ public record SimulationOptions(
 
         /** {@return the options} */
         public SimulationOptions build() {
-            final boolean linearizable = consistency == Consistency.LINEARIZABLE;
+            final boolean linearizable = readsFirst(consistency, replicationFactor, writeQuorum);
             final Set<FaultClass> usual = EnumSet.noneOf(FaultClass.class);
             usual.addAll(drawnFaults);
             usual.removeIf(fault -> fault.setsClientClocksApart() && !linearizable);
