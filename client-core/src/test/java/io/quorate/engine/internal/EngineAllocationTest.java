@@ -238,12 +238,12 @@ class EngineAllocationTest {
         public void close() {}
 
         private void answerHeld() {
-            final int count = held;
-            held = 0;
-            for (int i = 0; i < count; i++) {
+            // The versions of a put bring its stores.
+            for (int i = 0; i < held; i++) {
                 reply.set(heldKinds[i], 5);
                 heldListeners[i].onReply(heldIds[i], reply);
             }
+            held = 0;
         }
 
         private final class Connection implements ReplicaConnection {

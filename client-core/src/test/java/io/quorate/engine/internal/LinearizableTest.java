@@ -136,7 +136,7 @@ class LinearizableTest {
     void shouldRefuseBeforeItStoresWhenAVersionIsTooFarAhead() {
         final Outcome outcome = rig.put(KEY, "v");
         first.next().reply(value(HybridLogicalClock.of(ManualEnv.WALL_MS + 10_001, 0), A, ""));
-        second.next().reply(absent());
+        second.next().reply(absent().atWallMs(ManualEnv.WALL_MS));
         assertSkewed(outcome);
     }
 

@@ -211,16 +211,20 @@ final class RocksEngine implements StorageEngine {
             users.leave();
         }
         if (needsDisk) {
-            readFromDisk(token, Arrays.copyOf(key, length), wantValue, reply);
+            readFromDisk(token, Arrays.copyOf(key, length), stamp, wantValue, reply);
         } else {
             answer(reply, problem);
         }
     }
 
-    /** It does not fill the cache, so keys that are read once push no others out. The next read of the key finds its block in memory, and does. */
-    private void readFromDisk(final long token, final byte[] key, final boolean wantValue, final NodeReply reply) {
+    /**
+     * A get does not fill the cache, so keys that are read once push no others out. The next read of the key finds its block in memory, and does.
+     * The read of a version fills it, since the committer usually needs that record next.
+     */
+    private void readFromDisk(
+            final long token, final byte[] key, final long stamp, final boolean wantValue, final NodeReply reply) {
         try {
-            diskReaders.execute(() -> readNow(token, key, wantValue, reply));
+            diskReaders.execute(() -> readNow(token, key, stamp, wantValue, reply));
         } catch (final RejectedExecutionException e) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, "too many reads wait for the disk");
         }
@@ -230,7 +234,8 @@ final class RocksEngine implements StorageEngine {
         reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, "the store is closed");
     }
 
-    private void readNow(final long token, final byte[] key, final boolean wantValue, final NodeReply reply) {
+    private void readNow(
+            final long token, final byte[] key, final long stamp, final boolean wantValue, final NodeReply reply) {
         if (!users.enter()) {
             refuseAsClosed(reply);
             return;
@@ -239,9 +244,11 @@ final class RocksEngine implements StorageEngine {
         stalls.reads.begin();
         try {
             final Lookup lookup = lookups.take();
-            lookup.aimAt(token, key, key.length)
-                    .read(database.db(), database.everywhere())
-                    .showIn(reply, wantValue);
+            final StoredRecord found = lookup.aimAt(token, key, key.length).read(database.db(), database.everywhere());
+            if (!wantValue) {
+                cache.fill(RecordCache.hashOf(token, key, key.length), stamp, key, key.length, found);
+            }
+            found.showIn(reply, wantValue);
             lookups.giveBack(lookup);
         } catch (final RocksDBException | DamagedRecordException e) {
             problem = e;

@@ -10,6 +10,7 @@ import io.quorate.metrics.Counter;
 import io.quorate.metrics.MetricsView;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.testkit.FakeReplica;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
@@ -130,6 +131,8 @@ final class BatchAsSinglesTest {
             scripted = new ScriptedClient(count, replica -> replica + 1, builder -> builder.readQuorum(readQuorum)
                     .writeQuorum(count + 1 - readQuorum)
                     .consistency(random.nextInt(4) == 0 ? Consistency.EVENTUAL : Consistency.QUORUM)
+                    // A key whose first phase fails in a batch begins anew, so only the stores are alike.
+                    .writeOrder(WriteOrder.CLOCK)
                     .largeValueBytes(random.nextInt(3) == 0 ? 1 : 512)
                     .failuresUntilSick(1));
         }

@@ -9,7 +9,9 @@ import io.quorate.CallOptions;
 import io.quorate.GetResult;
 import io.quorate.KeyResult;
 import io.quorate.PutResult;
+import io.quorate.QuorateClientBuilder;
 import io.quorate.metrics.Counter;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.testkit.FakeReplica;
@@ -34,10 +36,13 @@ final class BatchScriptsTest {
 
     private static final Duration SOON = Duration.ofMillis(30);
 
+    /** So that a batch begins with its stores. {@link WriteScriptsTest} has the phase before them. */
+    private static final UnaryOperator<QuorateClientBuilder> IN_CLOCK_ORDER =
+            options -> options.writeOrder(WriteOrder.CLOCK);
+
     @Test
     void shouldGiveOneVoteWhenTwoMembersHaveOneStore() {
-        try (ScriptedClient scripted =
-                new ScriptedClient(3, replica -> replica == 2 ? 2 : 1, UnaryOperator.identity())) {
+        try (ScriptedClient scripted = new ScriptedClient(3, replica -> replica == 2 ? 2 : 1, IN_CLOCK_ORDER)) {
             final CompletableFuture<?> batch = putAll(scripted, 2);
             for (final FakeReplica replica : scripted.replicas.subList(0, 2)) {
                 replica.openSends()
@@ -154,7 +159,8 @@ final class BatchScriptsTest {
 
     @Test
     void shouldRefuseANewBatchButFinishAnAdmittedOneWhenTheClientIsFull() {
-        try (ScriptedClient scripted = new ScriptedClient(3, replica -> 0, builder -> builder.maxInFlight(15))) {
+        try (ScriptedClient scripted = new ScriptedClient(
+                3, replica -> 0, builder -> IN_CLOCK_ORDER.apply(builder).maxInFlight(15))) {
             final CompletableFuture<?> both = CompletableFuture.allOf(putAll(scripted, 10), putAll(scripted, 10));
             assertTrue(putAll(scripted, 3).isDone());
             acknowledge(scripted, 15);
@@ -168,7 +174,8 @@ final class BatchScriptsTest {
 
     @Test
     void shouldBoundAndEndItsLingeringWhenAReplicaIsSilent() {
-        try (ScriptedClient scripted = new ScriptedClient(3, replica -> 0, builder -> builder.maxLingering(25))) {
+        try (ScriptedClient scripted = new ScriptedClient(
+                3, replica -> 0, builder -> IN_CLOCK_ORDER.apply(builder).maxLingering(25))) {
             for (int i = 0; i < 5; i++) {
                 final CompletableFuture<?> batch = putAll(scripted, 10);
                 acknowledge(scripted, 10);
@@ -196,7 +203,7 @@ final class BatchScriptsTest {
     }
 
     private static ScriptedClient start() {
-        return new ScriptedClient(3, replica -> 0, UnaryOperator.identity());
+        return new ScriptedClient(3, replica -> 0, IN_CLOCK_ORDER);
     }
 
     private static Map<String, String> entries(final int count) {
