@@ -24,9 +24,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class InstantTransport implements Transport {
 
     private static final long ANY_VERSION = 1;
+    private static final int PHASES = 2;
 
     private final List<NodeDescriptor> members;
     private final ReplicaReply found;
+    private final ReplicaReply version;
     private final ReplicaReply stored;
     private final Thread owner = Thread.currentThread();
     private final int queueLength;
@@ -36,15 +38,16 @@ final class InstantTransport implements Transport {
         this(servers, value, 0);
     }
 
-    /** A transport that keeps up to so many replies to this thread's sends per node until {@link #deliver}. */
+    /** A transport that keeps up to the replies to so many operations of this thread per node until {@link #deliver}. */
     static InstantTransport queuing(final List<String> servers, final byte[] value, final int queueLength) {
         return new InstantTransport(servers, value, queueLength);
     }
 
     private InstantTransport(final List<String> servers, final byte[] value, final int queueLength) {
-        this.queueLength = queueLength;
+        this.queueLength = PHASES * queueLength;
         this.members = servers.stream().map(NodeDescriptor::of).toList();
         this.found = new FixedReply(ReplicaReply.VALUE, ANY_VERSION, ANY_VERSION, ByteBuffer.wrap(value));
+        this.version = new FixedReply(ReplicaReply.VALUE, ANY_VERSION, ANY_VERSION, ByteBuffer.allocate(0));
         this.stored = new FixedReply(ReplicaReply.STORED, ANY_VERSION, ANY_VERSION, ByteBuffer.allocate(0));
     }
 
@@ -55,10 +58,10 @@ final class InstantTransport implements Transport {
         return connection;
     }
 
-    /** Delivers the queued replies, node by node. */
+    /** Delivers the queued replies, node by node, and then those to the stores that versions have brought. */
     void deliver() {
-        for (int i = 0; i < connections.size(); i++) {
-            connections.get(i).deliver();
+        for (int i = 0; i < PHASES * connections.size(); i++) {
+            connections.get(i % connections.size()).deliver();
         }
     }
 
@@ -113,6 +116,7 @@ final class InstantTransport implements Transport {
         private ReplicaReply replyTo(final byte kind) {
             return switch (kind) {
                 case ReplicaRequest.READ -> found;
+                case ReplicaRequest.READ_VERSION -> version;
                 case ReplicaRequest.STORE -> stored;
                 case ReplicaRequest.RING_STATE -> ring;
                 default -> throw new IllegalStateException("nobody asked for kind " + kind);

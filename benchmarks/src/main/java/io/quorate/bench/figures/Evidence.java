@@ -9,7 +9,7 @@ import java.util.List;
 final class Evidence {
 
     private static final List<String> SECTIONS =
-            List.of("jobs", "coldJobs", "peers", "throughput", "writes", "counter", "steps");
+            List.of("jobs", "coldJobs", "durableJobs", "peers", "throughput", "writes", "counter", "steps");
 
     private Evidence() {}
 

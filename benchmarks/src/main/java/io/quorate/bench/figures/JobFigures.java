@@ -70,6 +70,31 @@ final class JobFigures {
                         new Column<>("Redis client", row -> fasterRedisClient(row.getValue()))));
     }
 
+    static String writes(final Row results) {
+        final String byClock = Client.QUORATE_BY_CLOCK.title();
+        final List<Map.Entry<String, Load>> rows = new ArrayList<>();
+        loads(results).forEach(load -> rows.add(Map.entry("in memory", load)));
+        Load.in(results, JobComparison.DURABLE_SECTION).forEach(load -> rows.add(Map.entry("on disk", load)));
+        return Markdown.table(
+                rows,
+                List.of(
+                        new Column<>("puts", Map.Entry::getKey),
+                        new Column<>(
+                                "threads",
+                                row -> Integer.toString(row.getValue().inFlight())),
+                        new Column<>(
+                                "by default, per second",
+                                row -> Markdown.range(row.getValue().spread(QUORATE), "")),
+                        new Column<>("default / Redis Cluster", row -> Markdown.ratio(ratio(row.getValue()))),
+                        new Column<>(
+                                "clock order / Redis Cluster",
+                                row -> Markdown.ratio(
+                                        row.getValue().ratio(byClock, fasterRedisClient(row.getValue())))),
+                        new Column<>(
+                                "default / clock order",
+                                row -> Markdown.ratio(row.getValue().ratio(QUORATE, byClock)))));
+    }
+
     static String replicatedWrites(final Row results) {
         final String waiting = Client.JEDIS_WAITING.title();
         return Markdown.table(

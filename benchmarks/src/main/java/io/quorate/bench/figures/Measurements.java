@@ -39,6 +39,7 @@ final class Measurements implements AutoCloseable {
     Results measure(final Part part, final Rounds rounds) throws IOException, InterruptedException {
         return switch (part) {
             case HEADLINE -> new JobComparison(program(), rounds).throughput();
+            case WRITES -> new JobComparison(program(), rounds).writes();
             case DISK -> new JobComparison(program(), rounds).onDisk();
             case QUORUMS -> QuorumComparison.measure(program(), rounds, root.resolve(CASSANDRA));
             case FLEET -> FleetComparison.measure(program(), rounds);

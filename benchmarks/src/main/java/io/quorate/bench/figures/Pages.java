@@ -30,6 +30,7 @@ final class Pages {
             new Block(README, Part.PAUSES, Pages::pausePicture),
             new Block(README, Part.QUORUMS, QuorumTable::of),
             new Block(README, "kills", Part.CLUSTERS, Tables::kills),
+            new Block(PERFORMANCE, Part.WRITES, JobFigures::writes),
             new Block(PERFORMANCE, Part.HEADLINE, JobFigures::throughput),
             new Block(PERFORMANCE, "wait", Part.HEADLINE, JobFigures::replicatedWrites),
             new Block(PERFORMANCE, Part.DISK, JobFigures::onDisk),

@@ -11,6 +11,7 @@ import java.util.Locale;
  */
 enum Part {
     HEADLINE(""),
+    WRITES(""),
     DISK(""),
     QUORUMS(""),
     FLEET(""),

@@ -1,9 +1,15 @@
 package io.quorate.bench.jobs;
 
+import io.quorate.url.internal.ClientUrl;
+import io.quorate.url.internal.Parameter;
+
 /** The client libraries that are compared. */
 public enum Client {
     /** On three nodes. */
     QUORATE("Quorate"),
+    /** The same, with puts that take one round trip. */
+    QUORATE_BY_CLOCK("Quorate in clock order"),
+
     /** On Redis Cluster, with a pool of connections. */
     JEDIS("Jedis"),
     /** On Redis Cluster, with shared connections. */
@@ -25,6 +31,10 @@ public enum Client {
     Store connect(final String address) {
         return switch (this) {
             case QUORATE -> new QuorateStore(address);
+            case QUORATE_BY_CLOCK ->
+                new QuorateStore(ClientUrl.parse(address)
+                        .with(Parameter.WRITE_ORDER, "clock")
+                        .toString());
             case JEDIS -> new JedisStore(address);
             case JEDIS_WAITING -> new WaitingJedisStore(address);
             case LETTUCE -> new LettuceStore(address);
@@ -35,6 +45,7 @@ public enum Client {
     boolean canDo(final Job job) {
         return switch (this) {
             case QUORATE, LETTUCE -> true;
+            case QUORATE_BY_CLOCK -> job == Job.PUT;
             case JEDIS -> job != Job.CALLBACK_GET;
             case JEDIS_WAITING -> job == Job.PUT || job == Job.PUT_WITH_TTL;
         };

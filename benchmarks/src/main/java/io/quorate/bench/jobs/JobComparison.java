@@ -25,6 +25,9 @@ public final class JobComparison {
     /** The section of the jobs whose keys are ten times what a durable node may cache. */
     public static final String COLD_SECTION = "coldJobs";
 
+    /** The section of the puts on disk, beside those in memory. */
+    public static final String DURABLE_SECTION = "durableJobs";
+
     /** The threads of a busy application. */
     public static final int MANY_THREADS = 32;
 
@@ -33,6 +36,8 @@ public final class JobComparison {
 
     private static final int CALLBACKS_IN_FLIGHT = 128;
     private static final int KEYS = 100_000;
+    private static final int PUT_KEYS = 10_000;
+    private static final String[] SYNCING_REDIS = {"--appendonly", "yes", "--appendfsync", "always"};
     private static final int FEW_KEYS = 1_000;
 
     /** With their names and values, they take ten times {@link #COLD_MEMORY}. */
@@ -55,7 +60,8 @@ public final class JobComparison {
     /** {@return the throughput of every job, with one thread and with many} */
     public Results throughput() throws IOException, InterruptedException {
         try (Closer closer = Closer.create()) {
-            final List<ClientJvm> clients = start(closer, port -> port, KEYS, Client.values());
+            final List<ClientJvm> clients = start(
+                    closer, port -> port, KEYS, Client.QUORATE, Client.JEDIS, Client.LETTUCE, Client.JEDIS_WAITING);
             final List<Cell<?>> onKnownKeys = new ArrayList<>();
             final List<Cell<?>> onNewKeys = new ArrayList<>();
             for (final Job job : Job.values()) {
@@ -105,14 +111,39 @@ public final class JobComparison {
         }
     }
 
+    /** {@return the throughput of puts in both orders, in memory and on disk} */
+    public Results writes() throws IOException, InterruptedException {
+        final Results results = about(rounds);
+        for (final boolean isDurable : List.of(false, true)) {
+            try (Closer closer = Closer.create()) {
+                final Path folder = Files.createDirectory(program.newPath("servers"));
+                final QuorateNodes nodes = isDurable
+                        ? QuorateNodes.startDurable(program, folder)
+                        : QuorateNodes.start(program, folder, port -> port);
+                closer.register(nodes::close);
+                final RedisShards shards =
+                        RedisShards.start(folder, port -> port, isDurable ? SYNCING_REDIS : new String[0]);
+                closer.register(shards::close);
+                final List<ClientJvm> clients = List.of(
+                        keep(closer, new ClientJvm(Client.QUORATE, nodes.url(), PUT_KEYS, Preload.PLAIN_KEYS)),
+                        keep(closer, new ClientJvm(Client.QUORATE_BY_CLOCK, nodes.url(), PUT_KEYS, Preload.NOTHING)),
+                        keep(closer, new ClientJvm(Client.JEDIS, shards.seed(), PUT_KEYS, Preload.PLAIN_KEYS)),
+                        keep(closer, new ClientJvm(Client.LETTUCE, shards.seed(), PUT_KEYS, Preload.NOTHING)));
+                final List<Cell<?>> cells = new ArrayList<>(cells(clients, Job.PUT, 1));
+                cells.addAll(cells(clients, Job.PUT, MANY_THREADS));
+                withSection(results, isDurable ? DURABLE_SECTION : SECTION, warmAndMeasure(rounds, cells));
+            }
+        }
+        return results;
+    }
+
     private List<ClientJvm> startDurable(
             final Closer closer, final int keyCount, final Preload preload, final String... nodeOptions)
             throws IOException, InterruptedException {
         final Path folder = Files.createDirectory(program.newPath("servers"));
         final QuorateNodes nodes = QuorateNodes.startDurable(program, folder, nodeOptions);
         closer.register(nodes::close);
-        final RedisShards shards =
-                RedisShards.start(folder, port -> port, "--appendonly", "yes", "--appendfsync", "always");
+        final RedisShards shards = RedisShards.start(folder, port -> port, SYNCING_REDIS);
         closer.register(shards::close);
         return List.of(
                 keep(closer, new ClientJvm(Client.QUORATE, nodes.url(), keyCount, preload)),

@@ -32,6 +32,7 @@ import io.quorate.error.ValidationException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.Gauges;
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaConnection;
@@ -625,7 +626,8 @@ class NearCacheTest {
     /** Only this client's own writes can drop its copies. */
     private QuorateClient withoutFeed() {
         final Transport real = cluster.transport();
-        return connect(cluster.clientBuilder().transport(new Transport() {
+        // In clock order, a put takes effect although no reply arrives.
+        return connect(cluster.clientBuilder().writeOrder(WriteOrder.CLOCK).transport(new Transport() {
             @Override
             public ReplicaConnection open(final NodeDescriptor node, final ReplicaListener listener) {
                 final ReplicaConnection connection = real.open(node, listener);

@@ -8,6 +8,7 @@ import io.quorate.QuorateClient;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.Ports;
@@ -64,6 +65,8 @@ class TrafficTest {
                 .attemptTimeout(Wire.PATIENCE)
                 .seeds(members.stream().map(NodeDescriptor::address).toList())
                 .transport(transport)
+                // A phase takes one frame each way.
+                .writeOrder(WriteOrder.CLOCK)
                 .batchConcurrency(256)
                 .connect();
         awaitStillness();

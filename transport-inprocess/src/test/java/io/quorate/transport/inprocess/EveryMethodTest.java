@@ -80,6 +80,7 @@ class EveryMethodTest {
             "close",
             "nodes",
             "replication",
+            "writeOrder",
             "ringHealth",
             "metrics");
 

@@ -17,6 +17,7 @@ import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.validation.KeyValuePolicy;
+import io.quorate.version.Version;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +87,7 @@ class WaitingForRoomTest {
                 () -> client.put(key, value, options),
                 () -> client.get(key, options),
                 () -> client.delete(key, options),
-                () -> client.fateOf(key, client.newVersion(key), options),
+                () -> client.fateOf(key, new Version(1, 1), options),
                 () -> client.atomic().with(options).increment(key, 1),
                 () -> client.atomic().with(options).get(key),
                 () -> client.getAll(keys, options).values().iterator().next().orElseThrow(),

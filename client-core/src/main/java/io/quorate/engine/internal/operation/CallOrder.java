@@ -42,7 +42,15 @@ final class CallOrder {
      * @return false, with no effect, if the nodes would refuse the version as too far ahead
      */
     boolean stamp(final PendingWrite write, final long aboveTimestamp, final long nodeWallMs) {
-        final long wallUs = stamps.wallUs();
+        return stamp(write, aboveTimestamp, nodeWallMs, wallUs());
+    }
+
+    long wallUs() {
+        return stamps.wallUs();
+    }
+
+    /** The same for writes that share one reading of {@link #wallUs()}. */
+    boolean stamp(final PendingWrite write, final long aboveTimestamp, final long nodeWallMs, final long wallUs) {
         if (stamps.isTooFarAhead(aboveTimestamp, wallUs, nodeWallMs)) {
             return false;
         }

@@ -258,8 +258,9 @@ public final class ChunkSlot extends SendingSlot {
     /** Ends the first phase of writes. */
     private void storeAll() {
         versions.clear();
+        final long wallUs = setup.versions().wallUs();
         for (int key = 0; key < weight; key++) {
-            if (answer.isUndecided(key) && !versions.tryStamp(key, setup.versions(), keys)) {
+            if (answer.isUndecided(key) && !versions.tryStamp(key, setup.versions(), wallUs, keys)) {
                 handOverUnsent(key);
             }
         }

@@ -85,9 +85,9 @@ final class ChunkVersions {
     }
 
     /** Gives a key whose newest version is known a higher one. False if the nodes would refuse that. */
-    boolean tryStamp(final int key, final CallOrder source, final ChunkKeys keys) {
+    boolean tryStamp(final int key, final CallOrder source, final long wallUs, final ChunkKeys keys) {
         stamped.clear();
-        if (!isKnown(key) || !source.stamp(stamped, newest[key], nodeWallMs)) {
+        if (!isKnown(key) || !source.stamp(stamped, newest[key], nodeWallMs, wallUs)) {
             return false;
         }
         keys.version(key, stamped.timestamp(), stamped.writerId());
