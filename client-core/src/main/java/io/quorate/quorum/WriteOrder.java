@@ -3,7 +3,7 @@ package io.quorate.quorum;
 /** What decides which of two puts or deletes of a plain key wins. */
 public enum WriteOrder {
     /**
-     * The default. A write first reads the key's newest version from a majority of its replicas, and takes a higher one. So no write that ended
+     * The default. A write first reads the key's newest version from a majority of its replicas, and takes a higher one. So no write that succeeded
      * before it began can hide it, whatever the clocks say.
      */
     REAL_TIME,

@@ -59,7 +59,9 @@ public final class CurrentReplication {
     /** How many replicas a write asks for their version: it must meet every majority, and its own client's earlier writes. */
     public int versionQuorum(final RingSnapshot ring) {
         final int n = replicasOf(ring);
-        return Math.max(n / 2 + 1, n - replication.writeQuorum() + 1);
+        final int quorum = Math.max(n / 2 + 1, n - replication.writeQuorum() + 1);
+        // At that level, it must meet the writes of all clients whose writes its gets meet.
+        return isLinearizable() ? Math.max(quorum, replication.readQuorum()) : quorum;
     }
 
     private static int replicasOf(final RingSnapshot ring) {

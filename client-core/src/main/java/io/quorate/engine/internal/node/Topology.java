@@ -141,7 +141,7 @@ public final class Topology {
 
     /** Whether the replicas of a slot of the ring keep the versions that they are sent. One that was never reached counts as the others do. */
     public boolean keepsVersions(final int ringSlot) {
-        boolean isAnyKnown = quorate;
+        boolean isAnyKnown = false;
         for (int i = ring.replicaCount(ringSlot) - 1; i >= 0; i--) {
             final Node node = nodes[ring.replica(ringSlot, i)];
             if (dropsVersions(node)) {
@@ -149,7 +149,7 @@ public final class Topology {
             }
             isAnyKnown |= node.wasEverConnected();
         }
-        return isAnyKnown;
+        return isAnyKnown || allKeepVersions();
     }
 
     public boolean allKeepVersions() {

@@ -45,6 +45,13 @@ final class CallOrder {
         return stamp(write, aboveTimestamp, nodeWallMs, wallUs());
     }
 
+    /** Replaces a logical clock that the nodes would refuse, if the wall clock is right by now. */
+    void resetClockIfAhead(final long nodeWallMs) {
+        if (stamps.isTooFarAhead(0, wallUs(), nodeWallMs)) {
+            stamps.refused();
+        }
+    }
+
     long wallUs() {
         return stamps.wallUs();
     }
@@ -61,13 +68,8 @@ final class CallOrder {
         final Queue queue = queueOf(write);
         synchronized (queue) {
             // Otherwise a later write has given it a version.
-            if (write.isLinked) {
-                final long above = stampEarlier(queue, write, aboveTimestamp, wallUs);
-                if (stamps.stamp(write, higher(above, write.floor), wallUs)) {
-                    queue.remove(write);
-                } else {
-                    write.floor = write.timestamp();
-                }
+            if (write.timestamp() == 0) {
+                stampLinked(queue, write, stampEarlier(queue, write, aboveTimestamp, wallUs), wallUs);
             }
             write.mayBeLinked = write.isLinked;
         }
@@ -82,14 +84,21 @@ final class CallOrder {
             final PendingWrite next = earlier.next;
             if (earlier.hasKeyOf(write)) {
                 if (earlier.timestamp() == 0) {
-                    stamps.stamp(earlier, higher(above, earlier.floor), wallUs);
+                    stampLinked(queue, earlier, above, wallUs);
                 }
                 above = higher(above, earlier.timestamp());
-                queue.remove(earlier);
             }
             earlier = next;
         }
         return above;
+    }
+
+    private void stampLinked(final Queue queue, final PendingWrite write, final long above, final long wallUs) {
+        if (stamps.stamp(write, higher(above, write.floor), wallUs)) {
+            queue.remove(write);
+        } else {
+            write.floor = write.timestamp();
+        }
     }
 
     /** At the decision of a write. No effect if it has not entered. */

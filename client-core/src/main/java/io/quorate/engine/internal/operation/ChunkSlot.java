@@ -275,6 +275,9 @@ public final class ChunkSlot extends SendingSlot {
             return;
         }
         sends.begin(keys.topology(), nowNs);
+        if (!answer.isComplete()) {
+            permit.onVersionsRead(nowNs);
+        }
         for (int key = 0; key < weight; key++) {
             if (answer.isUndecided(key)) {
                 keys.copyTo(key, request, rules);
@@ -509,7 +512,7 @@ public final class ChunkSlot extends SendingSlot {
         if (!observers.isEmpty()) {
             observers.get(key).onReply(node, keys.requestKind(key, replica), reply);
         }
-        accounting.observe(node, reply.timestamp());
+        accounting.observe(node, reply);
         if (isLate) {
             noteLateReply(node, replyNs);
         }

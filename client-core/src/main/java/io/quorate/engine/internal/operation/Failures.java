@@ -135,11 +135,11 @@ final class Failures {
                                 + Instant.ofEpochMilli(state.write().nodeWallMs())
                                 + ", and the key's newest version is dated "
                                 + dateOf(state.write().seenTimestamp())
-                                + "; they may be at most " + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS
-                                + " ms apart: correct the wrong clock. If all are right by now, see 'quorate cluster reset-clock --help'"
+                                + "; nodes take no version over " + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS
+                                + " ms ahead: correct the wrong clock. If all are right by now, see 'quorate cluster reset-clock --help'"
                                 + list(answers),
                         details(outcome, version, false, answers),
-                        versionAhead(state, state.write().nodeWallMs()));
+                        versionAhead(state, Math.max(state.write().nodeWallMs(), facts.wallMs())));
             case Decision.REPLICAS -> ofReplicas(facts, state, what, details(outcome, version, true, answers));
             default -> quorumNotMet(facts, state, what, details(outcome, version, true, answers));
         };

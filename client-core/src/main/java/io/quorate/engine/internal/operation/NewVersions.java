@@ -53,6 +53,8 @@ public final class NewVersions {
 
     /** Null if the nodes would refuse the version as too far ahead. */
     public @Nullable Version above(final Version present) {
+        // No refusal of a node would tell of a logical clock that is still ahead of a corrected wall clock.
+        source.resetClockIfAhead(latestNodeMs());
         final PendingWrite write = new PendingWrite();
         return source.stamp(write, present.timestamp(), latestNodeMs())
                 ? new Version(write.timestamp(), write.writerId())

@@ -167,18 +167,23 @@ public final class OperationAccounting {
     }
 
     /** Lets the client's clock follow a version that a node holds. */
-    void observe(final Node node, final long timestamp) {
+    void observe(final Node node, final ReplicaReply reply) {
+        final long timestamp = reply.timestamp();
         final HybridLogicalClock clock = stamps.clock();
         if (Long.compareUnsigned(timestamp, clock.latest()) > 0
                 && !node.stampsItself()
-                && !clock.observe(timestamp, wallMs())) {
+                && !clock.observe(timestamp, followFromMs(reply.nodeWallMs()))) {
             metrics.increment(Counter.CLOCK_DRIFTS);
         }
     }
 
-    /** The wall clock, clamped to the range of versions: a wrong clock on this machine must not lose a reply. */
-    private long wallMs() {
-        return Math.max(0, Math.min(env.wallMs(), HybridLogicalClock.MAX_WALL_MS));
+    /**
+     * The earlier of both wall clocks, since the node would refuse all writes behind a version that is too far ahead of its own. It is clamped to
+     * the range of versions: a wrong clock must not lose a reply.
+     */
+    private long followFromMs(final long nodeWallMs) {
+        final long wallMs = nodeWallMs == 0 ? env.wallMs() : Math.min(env.wallMs(), nodeWallMs);
+        return Math.max(0, Math.min(wallMs, HybridLogicalClock.MAX_WALL_MS));
     }
 
     void failed(

@@ -570,6 +570,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             return false;
         }
         state.write().version(pending.timestamp(), pending.writerId());
+        permit.onVersionsRead(state.nowNs());
         return right.tryAllowWrite();
     }
 
@@ -763,7 +764,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         if (observer != null) {
             observer.onReply(node, sends.kind(send), reply);
         }
-        accounting.observe(node, reply.timestamp());
+        accounting.observe(node, reply);
         machine.onReply(state, replica, attempt, reply, this);
     }
 

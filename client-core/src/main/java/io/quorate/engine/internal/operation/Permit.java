@@ -195,6 +195,11 @@ final class Permit {
         flight.begin(nowNs, timeoutNs, keys, window.inFlight());
     }
 
+    /** Ends the read of versions, so that the two round trips of a write do not pass for one that has met a queue. */
+    void onVersionsRead(final long nowNs) {
+        flight.endPhase(nowNs);
+    }
+
     /** Continues a key that its chunk has sent. Only an undecided key still has a permit, which moves here. */
     void continueFrom(final Permit ofChunk, final boolean isUndecided, final long timeoutNs, final long sentNs) {
         isQueued = false;

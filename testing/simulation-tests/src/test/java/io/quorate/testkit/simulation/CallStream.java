@@ -30,12 +30,12 @@ record CallStream(int number, Job job, int valueBytes, double rate) {
 
     /** A set needs a second one while its client knows no recent clocks. */
     int roundTrips() {
-        return job == Job.UPDATE || job == Job.SET ? 2 : 1;
+        return reads() ? 1 : 2;
     }
 
     /** For all nodes together, like the two rates of bytes. */
     double requestRate() {
-        return rate * keys() * REPLICAS * (job == Job.UPDATE ? 2 : 1);
+        return rate * keys() * REPLICAS * (reads() || job == Job.SET ? 1 : 2);
     }
 
     double uploadRate() {
@@ -58,8 +58,12 @@ record CallStream(int number, Job job, int valueBytes, double rate) {
     /** Stores the values that its gets find. Only the first client learns their size by that. */
     void preload(final LoadedCluster load) {
         for (int key = 0; reads() && key < READ_KEYS; key++) {
-            load.call(0, job == Job.GET ? Job.PUT : Job.SET, number * KEYS_PER_STREAM + key, new byte[valueBytes]);
-            load.awaitCalls();
+            if (job == Job.GET) {
+                load.store(number * KEYS_PER_STREAM + key, new byte[valueBytes]);
+            } else {
+                load.call(0, Job.SET, number * KEYS_PER_STREAM + key, new byte[valueBytes]);
+                load.awaitCalls();
+            }
         }
     }
 

@@ -7,6 +7,8 @@ import io.quorate.call.internal.PlainBatch;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.operation.NewVersions;
+import io.quorate.engine.internal.window.Overload;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
@@ -15,6 +17,7 @@ import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.validation.KeyValuePolicy;
+import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -58,6 +61,8 @@ final class LoadedCluster {
     long timeoutNs;
     int tries = 1;
     boolean hasRareLargeValues;
+    /** Calls that the send window has held back until they failed. */
+    long shedCount;
 
     private final List<Calls> calls = new ArrayList<>();
     private final SeededRandom random;
@@ -226,6 +231,24 @@ final class LoadedCluster {
         record(client, job, ofKey.length, begin(client, job, key, ofKey), result -> {});
     }
 
+    /** Stores a value in one round trip, and waits for that. */
+    void store(final int key, final byte[] ofKey) {
+        final ClientProcess client = clients.get(0);
+        final Version version = client.engine().part(NewVersions.class).above(Version.NONE);
+        final CompletableFuture<Result> end = new CompletableFuture<>();
+        client.engine()
+                .resume(
+                        OperationKind.PUT,
+                        key(key),
+                        ofKey,
+                        version,
+                        timeoutNs,
+                        (view, unused) -> end.complete(resultOf(view.error())),
+                        end);
+        record(0, Job.PUT, ofKey.length, end, result -> {});
+        awaitCalls();
+    }
+
     void putAll(final int client, final int size) {
         record(client, Job.BATCH, batch(client, newKeys(size), size, value), result -> {});
     }
@@ -296,7 +319,8 @@ final class LoadedCluster {
                 .handle((done, error) -> resultOf(error));
     }
 
-    private static Result resultOf(final Throwable error) {
+    private Result resultOf(final Throwable error) {
+        shedCount += error != null && String.valueOf(error.getMessage()).contains(Overload.CAUSE) ? 1 : 0;
         if (error == null) {
             return Result.SUCCEEDED;
         }
@@ -309,7 +333,7 @@ final class LoadedCluster {
         return new PlainBatch<>(calls.get(client), OperationKind.PUT, entries, view -> true, timeout, null).start();
     }
 
-    private static final class Entries implements BatchEntries<Boolean, Result> {
+    private final class Entries implements BatchEntries<Boolean, Result> {
         private final int first;
         private final int size;
         private final byte[] value;
@@ -346,7 +370,8 @@ final class LoadedCluster {
 
         @Override
         public void failed(final int index, final QuorateException error) {
-            worst = resultOf(error).compareTo(worst) > 0 ? resultOf(error) : worst;
+            final Result result = resultOf(error);
+            worst = result.compareTo(worst) > 0 ? result : worst;
         }
 
         @Override

@@ -53,7 +53,10 @@ final class NarrowLinksTest {
     void shouldRecoverWhenADisturbanceLeavesItsTracesInADistantClient(final long seed) {
         final Disturbance.Failures failures = Disturbance.draw(seed).run(true);
 
-        assertTrue(failures.share() < Disturbance.MOST_FAILURES, failures + ", with seed " + seed);
+        assertTrue(
+                failures.share() < Disturbance.MOST_FAILURES,
+                () -> failures + " in " + Disturbance.draw(seed) + "; with the fixed window "
+                        + Disturbance.draw(seed).run(false));
     }
 
     @ParameterizedTest

@@ -250,8 +250,8 @@ final class NoOverloadTest {
 
     private static int requestsOf(final Job job) {
         return switch (job) {
-            case BATCH -> LoadedCluster.BATCH_KEYS;
-            case UPDATE -> 2;
+            case BATCH -> 2 * LoadedCluster.BATCH_KEYS;
+            case PUT, UPDATE -> 2;
             default -> 1;
         };
     }

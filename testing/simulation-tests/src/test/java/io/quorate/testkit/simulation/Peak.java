@@ -146,7 +146,12 @@ record Peak(int clients, double factor, Job job, Values values, Twist twist) {
 
     private void limit(final LoadedCluster load) {
         if (values == Values.SMALL) {
-            load.limitCapacity(SECOND / SMALL_CALLS_PER_SECOND / (job == Job.UPDATE ? 2 : keys()), 0);
+            load.limitCapacity(
+                    SECOND
+                            / SMALL_CALLS_PER_SECOND
+                            / keys()
+                            / (job == Job.UPDATE || job == Job.PUT || job == Job.BATCH ? 2 : 1),
+                    0);
         } else {
             load.limitCapacity(BYTE_NS, BYTE_NS);
         }

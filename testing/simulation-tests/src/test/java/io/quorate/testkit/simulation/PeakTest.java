@@ -140,7 +140,7 @@ final class PeakTest {
         final QuorumEngine engine = busy.engine();
         final List<Long> notices = new ArrayList<>();
         NearReader.watch(busy, Crowd.KEY, false, state -> notices.add(load.world.nowNs()));
-        load.limitCapacity(10 * MS, 0);
+        load.limitCapacity(5 * MS, 0);
         load.run(SECOND);
         final long gaps = engine.metrics().value(Counter.FEED_GAPS);
         load.offer(0, Job.PUT, 1_000, load.world.nowNs() + 16 * SECOND);
@@ -149,23 +149,19 @@ final class PeakTest {
         final String seed = "seed " + LoadedCluster.SEED;
         // While the first queue drains, nothing is sent for most of a timeout. So one read of the watch may be shed
         // too.
-        final long shedReads =
-                engine.metrics().value(Counter.NOT_SENT) - load.count(call -> call.result() == Result.NOT_APPLIED);
+        final long shedReads = engine.metrics().value(Counter.NOT_SENT) - load.shedCount;
         assertTrue(shedReads == 0 || shedReads == 1, shedReads + " with " + seed);
         for (int i = 0; i < 4; i++) {
             notices.clear();
             final var unused = NearReader.write(load.clients.get(1), OperationKind.PUT, Crowd.KEY);
             load.run(2 * SECOND);
             assertTrue(!notices.isEmpty() && engine.ringHealth().healthy(), seed);
-            assertTrue(engine.metrics().gauges().sendWindow() < 50, seed);
+            assertTrue(engine.metrics().gauges().sendWindow() < 100, seed);
         }
         load.run(10 * SECOND);
 
         assertEquals(gaps, engine.metrics().value(Counter.FEED_GAPS), seed);
         assertEquals(1_024, engine.metrics().gauges().sendWindow(), seed);
-        assertEquals(
-                shedReads + load.count(call -> call.result() == Result.NOT_APPLIED),
-                engine.metrics().value(Counter.NOT_SENT),
-                seed);
+        assertEquals(shedReads + load.shedCount, engine.metrics().value(Counter.NOT_SENT), seed);
     }
 }

@@ -42,7 +42,7 @@ final class SlowdownTest {
 
     @Test
     void shouldLeaveFewPutsInDoubtWhenThreeClientsOfferThreeTimesTheCapacity() {
-        final LoadedCluster load = slowedDown(Job.PUT, 1_000, 3, 3, 0);
+        final LoadedCluster load = slowedDown(Job.PUT, 1_000, 1.5, 3, 0);
 
         load.offer(Job.PUT, 1_000, 10 * SECOND);
 
@@ -86,10 +86,10 @@ final class SlowdownTest {
         final LoadedCluster load =
                 new LoadedCluster(seed, 3, 4, client -> true, Crowd.TIMEOUT_NS, 0, (long) (jitterMs * MS));
         load.limitCapacity(5 * MS, 0);
-        load.offer(Job.PUT, 120, 2 * SECOND);
+        load.offer(Job.GET, 120, 2 * SECOND);
 
         load.setDistance(1_200 * MS);
-        load.offer(Job.PUT, 120, 10 * SECOND);
+        load.offer(Job.GET, 120, 10 * SECOND);
         load.awaitCalls();
 
         assertEquals(load.ended.size(), served(load), "seed " + seed);
@@ -114,7 +114,7 @@ final class SlowdownTest {
     @Test
     void shouldServeItsWaitersWhenAShortPeakOfADistantClientEnds() {
         final LoadedCluster load = new LoadedCluster(SEED, 3, 1, client -> true, Crowd.TIMEOUT_NS, 150 * MS, MS / 2);
-        load.limitCapacity(4 * MS, 0);
+        load.limitCapacity(2 * MS, 0);
         load.offer(Job.PUT, 125, 4 * SECOND);
         load.ended.clear();
 

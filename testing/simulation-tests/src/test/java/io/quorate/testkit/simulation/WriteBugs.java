@@ -12,6 +12,26 @@ final class WriteBugs {
 
     static final List<SourceBug> ALL = List.of(
             bug(
+                    "RESUME_TAKES_A_NEW_VERSION",
+                    script(WriteScriptsTest.class, "shouldKeepTheVersionAndReadNothingWhenAWriteIsResumed"),
+                    in("OperationStart", "final boolean isNew = intent == Intent.NEW;", "final boolean isNew = true;")),
+            bug(
+                    "EVENTUAL_READS_FIRST",
+                    script(WriteScriptsTest.class, "shouldStoreAtOnceOnlyWhenReadingFirstIsNotWanted"),
+                    in("CurrentReplication", "&& now.consistency() == Consistency.QUORUM", "")),
+            bug(
+                    "MINORITY_READS_FIRST",
+                    script(WriteScriptsTest.class, "shouldStoreAtOnceOnlyWhenReadingFirstIsNotWanted"),
+                    in("CurrentReplication", "now.writeQuorum() > replicaCount / 2", "true")),
+            bug(
+                    "FUTURE_VERSION_NOT_NAMED",
+                    script(WriteScriptsTest.class, "shouldFailAsNotAppliedAndNameTheVersionWhenThatIsFromTheFuture"),
+                    in("Failures", "new Version(seen, state.write().seenWriterId())", "null")),
+            bug(
+                    "REPLY_DRAGS_THE_CLOCK",
+                    script(WriteScriptsTest.class, "shouldKeepItsClockWhenAVersionIsTooFarAheadOnlyOfTheNodes"),
+                    in("OperationAccounting", "Math.min(env.wallMs(), nodeWallMs)", "env.wallMs()")),
+            bug(
                     "CLOCK_ORDER_BY_DEFAULT",
                     seed("writes", 0),
                     in("CurrentReplication", "return chosenOrder == null", "return false")),

@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.CallOptions;
 import io.quorate.QuorateClientBuilder;
+import io.quorate.engine.Replication;
+import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.error.ClockSkewException;
 import io.quorate.error.Outcome;
 import io.quorate.error.OverloadedException;
@@ -15,6 +18,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.WriteOrder;
+import io.quorate.ring.RingConfig;
 import io.quorate.testkit.FakeReplica;
 import io.quorate.testkit.TestReply;
 import io.quorate.transport.Capabilities;
@@ -58,6 +62,8 @@ final class WriteScriptsTest {
         assertOrder(WriteOrder.REAL_TIME, UnaryOperator.identity());
         assertOrder(WriteOrder.CLOCK, options -> options.writeOrder(WriteOrder.CLOCK));
         assertOrder(WriteOrder.CLOCK, options -> options.consistency(Consistency.EVENTUAL));
+        assertFalse(new CurrentReplication(new Replication(RingConfig.DEFAULT, 3, 1, Consistency.QUORUM), null)
+                .readsFirst(3));
         assertOrder(WriteOrder.REAL_TIME, options -> options.consistency(Consistency.EVENTUAL)
                 .writeOrder(WriteOrder.REAL_TIME));
     }
@@ -111,6 +117,61 @@ final class WriteScriptsTest {
 
             assertTrue(
                     stored(scripted, "k").get(0).compareTo(stored(scripted, "k").get(1)) < 0);
+        }
+    }
+
+    @Test
+    void shouldKeepTheOrderOfCallsWhenTheWriteThatGaveThemTheirVersionsIsCancelled() {
+        try (ScriptedClient scripted = start(UnaryOperator.identity())) {
+            final Version newest = ahead(scripted, HOUR);
+            scripted.client.async().put("k", "first");
+            scripted.client.async().put("k", "second");
+            final CompletableFuture<?> cancelled = scripted.client.async().put("k", "third");
+            tellMajority(scripted, "k", 2, newest, HOUR);
+            cancelled.cancel(false);
+            scripted.client.async().put("k", "last");
+
+            tellMajority(scripted, "k", 1, newest, HOUR);
+            tellMajority(scripted, "k", 4, newest, HOUR);
+
+            assertTrue(
+                    stored(scripted, "k").get(1).compareTo(stored(scripted, "k").get(2)) < 0);
+        }
+    }
+
+    @Test
+    void shouldKeepItsClockWhenAVersionIsTooFarAheadOnlyOfTheNodes() {
+        try (ScriptedClient scripted = start(UnaryOperator.identity())) {
+            final Duration behind = Duration.ofSeconds(-9);
+            scripted.client.async().put("k", "v");
+            scripted.client.async().put("other", "v");
+
+            tellMajority(scripted, "k", 0, ahead(scripted, Duration.ofSeconds(9)), behind);
+            tellMajority(scripted, "other", 0, Version.NONE, behind);
+
+            assertEquals(1, stored(scripted, "other").size());
+        }
+    }
+
+    @Test
+    void shouldNameNoVersionToPurgeWhenTheNodesAreBehind() {
+        try (ScriptedClient scripted = start(UnaryOperator.identity())) {
+            final CompletableFuture<?> put = scripted.client.async().put("k", "v");
+
+            tellMajority(scripted, "k", 0, ahead(scripted, Duration.ZERO), HOUR.negated());
+
+            assertNull(assertInstanceOf(ClockSkewException.class, errorOf(put)).futureVersion());
+        }
+    }
+
+    @Test
+    void shouldKeepTheVersionAndReadNothingWhenAWriteIsResumed() {
+        try (ScriptedClient scripted = start(UnaryOperator.identity())) {
+            final Version version = ahead(scripted, HOUR.negated());
+
+            scripted.client.async().resume("k", "v", version, CallOptions.DEFAULT);
+
+            assertEquals(List.of(version), stored(scripted, "k"));
         }
     }
 
