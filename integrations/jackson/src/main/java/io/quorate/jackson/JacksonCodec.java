@@ -68,12 +68,13 @@ public final class JacksonCodec {
      * it does not know, so an {@code update} with an older class drops the fields of a newer one.
      *
      * <p>For Kotlin classes that need it, it uses Jackson's Kotlin module, if that is on the class path. Properties keep the names that their getters give
-     * them, so {@code isLocked} is stored as {@code locked}. If such a class lacks the module, it logs a warning. If the module refuses a
+     * them, so {@code isLocked} is stored as {@code locked}. If the module refuses a
      * stored value, for example because a non-null property is null, the codec tries to read it without the module, and logs one warning for the class.
      *
      * @param <V> the values
      * @param type their class
      * @return the codec
+     * @throws IllegalArgumentException if a Kotlin class could be written but not read back, and Jackson's Kotlin module is missing
      */
     public static <V> Codec<V> of(final Class<V> type) {
         final Optional<KotlinSupport.Choice> choice = KOTLIN_CHOICES.get(type);
@@ -84,7 +85,7 @@ public final class JacksonCodec {
     }
 
     /**
-     * Creates the same codec as {@link #of(Class)}, but refuses a class of which that only warns.
+     * Creates the same codec as {@link #of(Class)}.
      *
      * @param <V> the values
      * @param type their class
@@ -92,9 +93,6 @@ public final class JacksonCodec {
      * @throws IllegalArgumentException if a Kotlin class could be written but not read back, and Jackson's Kotlin module is missing
      */
     public static <V> Codec<V> checked(final Class<V> type) {
-        KOTLIN_CHOICES.get(type).map(KotlinSupport.Choice::loss).ifPresent(loss -> {
-            throw new IllegalArgumentException(loss);
-        });
         return of(type);
     }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the mapper for a class. Jackson's Kotlin module is stricter about nulls, and runs the checks of constructors. So a class gets it only if it would
@@ -20,15 +19,11 @@ final class KotlinSupport {
      * The choice for one class.
      *
      * @param mapper writes the values, and reads them first
-     * @param secondReader reads a value that {@code mapper} refuses; null if {@code mapper} is the plain one
-     * @param loss what values would lose for want of the module, with the fix; null if nothing
+     * @param secondReader reads a value that {@code mapper} refuses
      */
-    record Choice(
-            ObjectMapper mapper,
-            @Nullable SecondReader secondReader,
-            @Nullable String loss) {}
+    record Choice(ObjectMapper mapper, SecondReader secondReader) {}
 
-    /** Empty if the plain mapper will do. It logs a warning if values would lose something. */
+    /** Empty if the plain mapper will do. Throws an {@link IllegalArgumentException} if values would lose something. */
     static Optional<Choice> chooseFor(final Class<?> type, final ObjectMapper plain) {
         if (!hasKotlin(type.getClassLoader())) {
             return Optional.empty();
@@ -42,17 +37,16 @@ final class KotlinSupport {
             // A module that lacks kotlin-reflect, or is newer than Jackson, fails only once it looks at a class.
             mapper.readerFor(type);
             mapper.writerFor(type);
-            return Optional.of(new Choice(mapper, new SecondReader(plain), null));
+            return Optional.of(new Choice(mapper, new SecondReader(plain)));
         } catch (final ReflectiveOperationException | LinkageError e) {
             if (gaps.unreadable().isEmpty()) {
                 return Optional.empty();
             }
-            final String loss =
+            throw new IllegalArgumentException(
                     "values of " + type.getName() + " cannot be read back in full without Jackson's Kotlin module: "
                             + String.join("; ", gaps.unreadable())
-                            + ". Add com.fasterxml.jackson.module:jackson-module-kotlin, in the version of your jackson-databind";
-            LoggerFactory.getLogger(JacksonCodec.class).warn("{} ({})", loss, e.toString());
-            return Optional.of(new Choice(plain, null, loss));
+                            + ". Add com.fasterxml.jackson.module:jackson-module-kotlin, in the version of your jackson-databind",
+                    e);
         }
     }
 

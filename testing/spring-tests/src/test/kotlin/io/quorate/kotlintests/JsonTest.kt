@@ -315,10 +315,7 @@ class JsonTest {
     fun shouldRefuseOnlyWhatCannotBeReadBackWhenTheModuleIsMissing() {
         val path = System.getProperty("java.class.path").split(File.pathSeparator).filter { "jackson-module-kotlin" !in it }
         URLClassLoader(path.map { File(it).toURI().toURL() }.toTypedArray(), ClassLoader.getPlatformClassLoader()).use { loader ->
-            val of = loader.loadClass(JacksonCodec::class.java.name).getMethod("checked", Class::class.java)
-            // A program that only writes such values needs no module.
-            val unchecked = of.declaringClass.getMethod("of", Class::class.java)
-            needingModule.forEach { unchecked.invoke(null, loader.loadClass(it.javaClass.name)) }
+            val of = loader.loadClass(JacksonCodec::class.java.name).getMethod("of", Class::class.java)
             for (value in working + Derived(30, true) + WithoutEquals() + Part()) {
                 of.invoke(null, loader.loadClass(value.javaClass.name))
             }
