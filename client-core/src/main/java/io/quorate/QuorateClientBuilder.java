@@ -55,7 +55,6 @@ public final class QuorateClientBuilder {
     private static final EngineConfig.Timing TIMING = EngineConfig.Timing.DEFAULT;
     private static final EngineConfig.Limits LIMITS = EngineConfig.Limits.DEFAULT;
     private static final EngineConfig.Reads READS = EngineConfig.Reads.DEFAULT;
-    private static final int DEFAULT_QUORUM = 2;
     private static final int DEFAULT_BATCH_CONCURRENCY = 128;
 
     /**
@@ -69,6 +68,7 @@ public final class QuorateClientBuilder {
     private final Set<Adopted> adopted = EnumSet.noneOf(Adopted.class);
 
     private boolean connectInBackground;
+    private boolean followNewHistory;
     private List<String> seeds = List.of();
     private @Nullable Transport transport;
     private boolean closeTransport = true;
@@ -76,8 +76,8 @@ public final class QuorateClientBuilder {
     private ClientListener listener = ClientListener.NONE;
 
     private int replicationFactor = RingConfig.DEFAULT_REPLICATION_FACTOR;
-    private int readQuorum = DEFAULT_QUORUM;
-    private int writeQuorum = DEFAULT_QUORUM;
+    private @Nullable Integer readQuorum;
+    private @Nullable Integer writeQuorum;
     private Consistency consistency = Consistency.QUORUM;
     private @Nullable WriteOrder writeOrder;
     private KeyHash keyHash = KeyHash.XXH3_64;
@@ -199,8 +199,9 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets R, the number of replicas that must answer a get. Default: 2. With R + W &gt; N a get sees every earlier put. A smaller sum is
-     * allowed, but a get may then miss a put; the client logs a warning.
+     * Sets R, the number of replicas that must answer a get. Default: a majority of N. R + W must exceed the number of replicas
+     * that a key really has, which is less than N in a smaller cluster. Otherwise a get could miss an earlier put, and the client refuses the
+     * cluster, except at {@link Consistency#EVENTUAL}.
      *
      * @param r 1 to N
      * @return this
@@ -212,7 +213,8 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets W, the number of replicas that must acknowledge a put or delete. Default: 2. See {@link #readQuorum}.
+     * Sets W, the number of replicas that must acknowledge a put or delete. Default: a majority of N. See {@link #readQuorum}. With a
+     * lower W than a majority, the client refuses a cluster to which that W has not been declared.
      *
      * @param w 1 to N
      * @return this
@@ -340,6 +342,21 @@ public final class QuorateClientBuilder {
      */
     public QuorateClientBuilder connectInBackground(final boolean inBackground) {
         connectInBackground = inBackground;
+        return this;
+    }
+
+    /**
+     * Sets whether the client changes to a cluster that has replaced its own, as when all nodes in memory have restarted. Default: false, so
+     * operations fail until its own cluster returns.
+     *
+     * <p>Use it only where all data may be lost, as for a cache or in development: stored keys are absent in the new cluster, counters and fencing
+     * tokens start again, and a lease may have a second holder.
+     *
+     * @param follows true to change once all members vote in the new history
+     * @return this
+     */
+    public QuorateClientBuilder followNewHistory(final boolean follows) {
+        followNewHistory = follows;
         return this;
     }
 
@@ -530,7 +547,7 @@ public final class QuorateClientBuilder {
      * @throws IllegalArgumentException if options are invalid
      * @throws IllegalStateException if called on a thread of the transport
      * @throws io.quorate.error.ConnectionFailedException if no server answered within the dial timeout; the message has each server's cause
-     * @throws io.quorate.error.RingMismatchException if the cluster places keys differently than this client
+     * @throws io.quorate.error.RingMismatchException if the cluster places keys differently than this client, or the quorums are unsafe for it
      * @throws io.quorate.error.OperationCancelledException if the thread is interrupted
      */
     public QuorateClient connect() {
@@ -551,8 +568,8 @@ public final class QuorateClientBuilder {
         final int majority = replicationFactor / 2 + 1;
         final Replication replication = new Replication(
                 new RingConfig(keyHash, vnodesPerWeight, replicationFactor),
-                adopted.contains(Adopted.READ_QUORUM) ? majority : readQuorum,
-                adopted.contains(Adopted.WRITE_QUORUM) ? majority : writeQuorum,
+                readQuorum == null ? majority : readQuorum,
+                writeQuorum == null ? majority : writeQuorum,
                 consistency);
         if (writeOrder == WriteOrder.CLOCK && consistency == Consistency.LINEARIZABLE) {
             throw new IllegalArgumentException(
@@ -610,7 +627,13 @@ public final class QuorateClientBuilder {
                 timing,
                 limits,
                 new EngineConfig.Reads(readFanOut, zone, largeValueBytes),
-                new EngineConfig.Start(EnumSet.copyOf(adopted), connectInBackground, attemptTimeout == null, true),
+                new EngineConfig.Start(
+                        EnumSet.copyOf(adopted),
+                        connectInBackground,
+                        attemptTimeout == null,
+                        true,
+                        followNewHistory,
+                        true),
                 writeOrder);
         final int batch =
                 batchConcurrency == null ? Math.min(DEFAULT_BATCH_CONCURRENCY, maxInFlight) : batchConcurrency;

@@ -52,6 +52,7 @@ final class UrlOptions {
         switch (given) {
             case DIAL_TIMEOUT -> builder.dialTimeout(time(given));
             case CONNECT_IN_BACKGROUND -> builder.connectInBackground(value(given, Boolean.class));
+            case FOLLOW_NEW_HISTORY -> builder.followNewHistory(value(given, Boolean.class));
             case REPLICATION_FACTOR -> builder.replicationFactor(number(given));
             case READ_QUORUM -> builder.readQuorum(number(given));
             case WRITE_QUORUM -> builder.writeQuorum(number(given));

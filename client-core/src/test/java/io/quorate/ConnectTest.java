@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.engine.Replication;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.ConnectionFailedException;
 import io.quorate.error.OperationCancelledException;
@@ -13,6 +14,7 @@ import io.quorate.error.Outcome;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.RingMismatchException;
 import io.quorate.metrics.Counter;
+import io.quorate.quorum.Consistency;
 import io.quorate.ring.RingConfig;
 import java.time.Duration;
 import java.util.Arrays;
@@ -97,17 +99,32 @@ class ConnectTest {
     }
 
     @Test
-    void shouldWarnWhenQuorumsNeedNotOverlap() {
-        final RecordingListener listener = new RecordingListener(true);
-        builder().readQuorum(1).listener(listener).connect().close();
+    void shouldRefuseQuorumsWhenTheyNeedNotOverlap() {
         assertEquals(
-                List.of(
-                        "readQuorum=1 + writeQuorum=2 <= replicationFactor=3: a get may miss an earlier put; raise one of"
-                                + " the quorums if it must not"),
-                listener.warnings);
-        final RecordingListener silent = new RecordingListener(true);
-        builder().listener(silent).connect().close();
-        assertTrue(silent.warnings.isEmpty());
+                "readQuorum=1 + writeQuorum=2 <= 3 replicas, so a get may miss an earlier put: raise one of the quorums,"
+                        + " or accept that with consistency=EVENTUAL",
+                assertThrows(RingMismatchException.class, builder().readQuorum(1)::connect)
+                        .getMessage());
+    }
+
+    @Test
+    void shouldConnectWhenItAcceptsQuorumsThatNeedNotOverlap() {
+        try (QuorateClient client =
+                builder().readQuorum(1).consistency(Consistency.EVENTUAL).connect()) {
+            assertEquals(NoopTransport.VALUE, client.get("k").text());
+        }
+    }
+
+    @Test
+    void shouldUseMajoritiesWhenOnlyTheReplicationFactorIsSet() {
+        final RingConfig five = RingConfig.DEFAULT.withReplicationFactor(5);
+        try (QuorateClient client = QuorateClient.builder()
+                .target("a:1")
+                .replicationFactor(5)
+                .transport(new NoopTransport(five, "a:1", "b:1", "c:1", "d:1", "e:1"))
+                .connect()) {
+            assertEquals(new Replication(five, 3, 3, Consistency.QUORUM), client.replication());
+        }
     }
 
     @Test
@@ -204,7 +221,7 @@ class ConnectTest {
 
     @Test
     void shouldNotShowAnUnconfirmedValueBesideAFailure() throws Exception {
-        try (QuorateClient client = builder().readQuorum(1).connect()) {
+        try (QuorateClient client = builder().readQuorum(1).writeQuorum(3).connect()) {
             transport.hold("b:1");
             transport.hold("c:1");
             final CompletableFuture<String> seen = new CompletableFuture<>();

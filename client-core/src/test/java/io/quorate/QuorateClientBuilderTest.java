@@ -98,7 +98,7 @@ class QuorateClientBuilderTest {
                         new EngineConfig.Timing(11, 13, 12, 14, 15, 16, 18, 17, 19, 20),
                         new EngineConfig.Limits(31, 3_200, 33, 34, 35, 36),
                         new EngineConfig.Reads(ReadFanOut.QUORUM, "eu-1a", 37),
-                        new EngineConfig.Start(Set.of(), false, false, true),
+                        new EngineConfig.Start(Set.of(), false, false, true, false, true),
                         null),
                 config.engine());
         assertSame(env, config.env());
@@ -134,7 +134,7 @@ class QuorateClientBuilderTest {
                         b -> b.writeQuorum(4),
                         "writeQuorum=4 > replicationFactor=3: lower writeQuorum or raise replicationFactor"),
                 mistake(
-                        b -> b.replicationFactor(1),
+                        b -> b.replicationFactor(1).readQuorum(2),
                         "readQuorum=2 > replicationFactor=1: lower readQuorum or raise replicationFactor"),
                 mistake(b -> b.replicationFactor(8), "replicationFactor=8 must be 1 to 7"),
                 mistake(b -> b.replicationFactor(0), "replicationFactor=0 must be 1 to 7"),

@@ -44,7 +44,7 @@ class UrlOptionsTest {
                 + "&probe-delay=19us&max-probe-delay=20us&max-in-flight=31&max-in-flight-bytes=3KiB&max-lingering=33"
                 + "&max-pending-repairs=34&repairs-per-second=35&failures-until-sick=36&batch-concurrency=30"
                 + "&read-fan-out=quorum&client-zone=eu-1a&large-value-bytes=37&hash=murmur3-32&vnodes=17"
-                + "&replication-factor=5&read-quorum=4&write-quorum=1&consistency=eventual&binary&max-key-bytes=21"
+                + "&follow-new-history&replication-factor=5&read-quorum=4&write-quorum=1&consistency=eventual&binary&max-key-bytes=21"
                 + "&max-value-bytes=2KiB&connect-in-background&adaptive-window=false&write-order=real-time";
 
         final ClientConfig config = check(QuorateClient.builder(url));
@@ -61,7 +61,7 @@ class UrlOptionsTest {
                                 11_000, 13_000, 12_000, 14, 15_000, 16_000, 18_000, 17_000, 19_000, 20_000),
                         new EngineConfig.Limits(31, 3_072, 33, 34, 35, 36, false),
                         new EngineConfig.Reads(ReadFanOut.QUORUM, "eu-1a", 37),
-                        new EngineConfig.Start(Set.of(), true, false, true),
+                        new EngineConfig.Start(Set.of(), true, false, true, true, true),
                         WriteOrder.REAL_TIME),
                 config.engine());
         assertEquals(30, config.batchConcurrency());

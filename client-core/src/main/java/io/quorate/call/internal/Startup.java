@@ -3,7 +3,6 @@ package io.quorate.call.internal;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.QuorumEngine;
 import io.quorate.engine.internal.StartHandler;
-import io.quorate.engine.internal.ring.QuorumRules;
 import io.quorate.error.ConnectionFailedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
@@ -133,10 +132,6 @@ public final class Startup<C> {
     private C client() {
         final EngineConfig numbers = config.engine();
         final Faults faults = new Faults(engine.metrics(), config.listener());
-        final String gap = QuorumRules.gap(numbers.replication(), numbers.ring().replicationFactor());
-        if (gap != null && !numbers.start().adopted().contains(EngineConfig.Adopted.REPLICATION_FACTOR)) {
-            faults.warn(gap);
-        }
         return newClient.apply(new Calls(
                 engine,
                 env,

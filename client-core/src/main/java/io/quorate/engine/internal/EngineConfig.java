@@ -96,10 +96,18 @@ public record EngineConfig(
      * @param allowsSlowRing whether a refresh waits for the default attempt timeout, even if the client's is shorter
      * @param watchesSpace whether it goes on asking every member for its space. The simulation does not, since more
      *     messages would give its seeds other runs
+     * @param followsNewHistory whether it changes to a cluster that has replaced its own
+     * @param refusesUnsafeQuorums false only in simulations, which show what such quorums break
      */
-    public record Start(Set<Adopted> adopted, boolean inBackground, boolean allowsSlowRing, boolean watchesSpace) {
+    public record Start(
+            Set<Adopted> adopted,
+            boolean inBackground,
+            boolean allowsSlowRing,
+            boolean watchesSpace,
+            boolean followsNewHistory,
+            boolean refusesUnsafeQuorums) {
         /** Adopts nothing, and gives up. */
-        public static final Start DEFAULT = new Start(Collections.emptySet(), false, false, false);
+        public static final Start DEFAULT = new Start(Collections.emptySet(), false, false, false, false, false);
     }
 
     /**

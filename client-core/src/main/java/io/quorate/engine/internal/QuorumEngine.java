@@ -30,7 +30,6 @@ import io.quorate.engine.internal.operation.RepairQueue;
 import io.quorate.engine.internal.operation.RetryBudget;
 import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.engine.internal.read.ReadPlanner;
-import io.quorate.engine.internal.ring.QuorumRules;
 import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindow;
@@ -126,7 +125,6 @@ public final class QuorumEngine implements Engine {
     private final Stamps stamps;
     private final NewVersions newVersions;
     private final GuardedListener listener;
-    private final boolean adoptsReplicationFactor;
 
     /**
      * Creates an engine; {@link #start} starts it.
@@ -159,7 +157,6 @@ public final class QuorumEngine implements Engine {
         this.env = env;
         this.transport = transport;
         this.replication = new CurrentReplication(config.replication(), config.writeOrder());
-        this.adoptsReplicationFactor = config.start().adopted().contains(EngineConfig.Adopted.REPLICATION_FACTOR);
 
         // What is in progress, and who watches it.
         final EngineConfig.Limits limits = config.limits();
@@ -357,9 +354,6 @@ public final class QuorumEngine implements Engine {
     public void start(final StartHandler handler) {
         env.start(heartbeat::beat);
         rings.start(error -> {
-            if (error == null && adoptsReplicationFactor) {
-                warnOfQuorums();
-            }
             gate.open();
             handler.onStarted(error);
         });
@@ -415,16 +409,6 @@ public final class QuorumEngine implements Engine {
                     + metrics.value(Counter.PUTS)
                     + metrics.value(Counter.DELETES)
                     - windows.of(SizeClass.SMALL).inFlight();
-        }
-    }
-
-    private void warnOfQuorums() {
-        final Topology found = topology.get();
-        final String gap = found == null
-                ? null
-                : QuorumRules.gap(replication.get(), found.ring().replicaCount());
-        if (gap != null) {
-            listener.onConfigurationWarning(gap);
         }
     }
 

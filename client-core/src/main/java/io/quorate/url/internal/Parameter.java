@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 public enum Parameter {
     DIAL_TIMEOUT(Form.DURATION),
     CONNECT_IN_BACKGROUND(Form.FLAG),
+    FOLLOW_NEW_HISTORY(Form.FLAG),
     REPLICATION_FACTOR(Form.COUNT),
     READ_QUORUM(Form.COUNT),
     WRITE_QUORUM(Form.COUNT),

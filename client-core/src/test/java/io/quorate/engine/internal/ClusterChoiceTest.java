@@ -3,9 +3,11 @@ package io.quorate.engine.internal;
 import static io.quorate.engine.internal.Rig.KEY;
 import static io.quorate.engine.internal.Rig.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.error.RingMismatchException;
 import io.quorate.metrics.Counter;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.RingState;
@@ -14,10 +16,12 @@ import io.quorate.ring.Standing;
 import io.quorate.transport.FakeReply;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,7 +37,7 @@ class ClusterChoiceTest {
     private static final UUID OTHER = new UUID(2, 2);
     private static final String[] ALL = {"a:1", "b:1", "c:1"};
 
-    private final Rig rig = new Rig();
+    private final Rig rig = new Rig().refuseUnsafeQuorums();
     private final Map<String, RingState> told = new TreeMap<>();
 
     @AfterEach
@@ -59,7 +63,7 @@ class ClusterChoiceTest {
             final long epoch, final boolean follows) {
         final RingState own = state(epoch, OURS, Standing.VOTES, "a:1");
         tellAll(own);
-        rig.quorums(1, 1);
+        rig.quorums(1, 1).followNewHistory();
         start();
         assertEquals(List.of("a:1"), used());
 
@@ -75,8 +79,75 @@ class ClusterChoiceTest {
         assertEquals(List.of("a:1"), used());
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 1", "3, 1", "3, 9"})
+    void shouldStayWithItsClusterWhenAllMembersVoteInAnotherHistory(final int count, final long epoch) {
+        final String[] members = Arrays.copyOf(ALL, count);
+        final RingState own = state(1, OURS, Standing.VOTES, members);
+        tellAll(own);
+        rig.seeds(members).quorums(count / 2 + 1, count / 2 + 1);
+        start();
+
+        List.of(members).forEach(name -> restart(name, state(epoch, OTHER, Standing.VOTES, members)));
+
+        assertEquals(List.of(), used());
+        final Outcome get = rig.get(KEY);
+        rig.env.advance(5_000 * MS);
+        for (final String text : List.of(
+                String.valueOf(get.error),
+                String.valueOf(rig.engine().ringHealth().problem()))) {
+            assertTrue(text.matches("(?s).*restart this client.*follow-new-history=true.*"), text);
+        }
+
+        List.of(members).forEach(name -> restart(name, own));
+
+        assertEquals(List.of(members), used());
+        assertTrue(rig.engine().ringHealth().healthy());
+    }
+
+    /** They keep their connections, stores and roster numbers when they found a cluster. */
+    @Test
+    void shouldUseNoEmptyMemberWhenItDoesNotKnowItsClusterYet() {
+        tellAll(state(1, OURS, Standing.VOTES, ALL));
+        start();
+
+        List.of(ALL).forEach(name -> restart(name, state(1, null, Standing.ASKING, ALL)));
+        assertEquals(List.of(), used());
+
+        rig.peer("a:1").ring = state(1, OURS, Standing.ASKING, ALL).reportedBy("a:1");
+        rig.env.advance(5_000 * MS);
+        assertEquals(List.of("a:1"), used());
+    }
+
+    @Test
+    void shouldStayWithItsClusterWhenAFormerMemberHasToldItsLastRing() {
+        tellAll(state(1, OURS, Standing.VOTES, ALL));
+        start();
+        restart("b:1", state(1, null, Standing.ASKING, ALL));
+        restart("c:1", state(1, null, Standing.ASKING, ALL));
+        restart("a:1", state(5, OURS, Standing.VOTES, "b:1", "c:1"));
+
+        List.of("b:1", "c:1").forEach(name -> restart(name, state(1, OTHER, Standing.VOTES, "b:1", "c:1")));
+
+        assertEquals(List.of(), used());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFindTheRealClusterWhenOnlyAStrayNodeHasAnsweredAtFirst(final boolean knowsItsPeers) {
+        tellAll(state(1, OURS, Standing.VOTES, ALL));
+        told.put("a:1", knowsItsPeers ? state(1, OTHER, Standing.VOTES, ALL) : state(1, OTHER, Standing.VOTES, "a:1"));
+        rig.seeds("a:1");
+        start();
+
+        restart("a:1", state(1, OURS, Standing.VOTES, ALL));
+
+        assertEquals(List.of(ALL), used());
+    }
+
     @Test
     void shouldChangeItsHistoryOnlyWhenAllMembersVoteInAnotherOne() {
+        rig.followNewHistory();
         tellAll(state(5, OURS, Standing.VOTES, ALL));
         start();
         restart("a:1", state(9, OTHER, Standing.VOTES, ALL));
@@ -131,7 +202,7 @@ class ClusterChoiceTest {
     @Test
     void shouldDropQueuedRepairsWhenTheClusterIsBootstrappedAgain() {
         tellAll(state(1, OURS, Standing.VOTES, ALL));
-        rig.eventual().repairs(100, 1);
+        rig.eventual().followNewHistory().repairs(100, 1);
         start();
         rig.transport.opened.forEach(peer -> peer.answer = sent -> sent.reply(
                 sent.kind != ReplicaRequest.READ
@@ -151,6 +222,7 @@ class ClusterChoiceTest {
 
     @Test
     void shouldAskAtOnceWhenTheNewHistoryRefusesALowerEpochThanTheOldOne() {
+        rig.followNewHistory();
         tellAll(state(5, OURS, Standing.VOTES, ALL));
         start();
         refuseEpoch();
@@ -172,22 +244,56 @@ class ClusterChoiceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 1, true", "2, 2, false", "1, 1, false"})
-    void shouldWarnAtConnectWhenItsQuorumsPromiseMoreThanTheClusterKeeps(
-            final int r, final int w, final boolean warns) {
-        tellAll(state(1, OURS, Standing.VOTES, ALL));
-        rig.quorums(r, w);
-        start();
+    @CsvSource({
+        "1, 2, false, 2, consistency=EVENTUAL",
+        "1, 2, true, 2,",
+        "3, 1, false, 2, --write-quorum 1",
+        "1, 1, true, 2, --write-quorum 1",
+        "3, 1, false, 1,",
+        "3, 1, false, 0,",
+        "2, 2, false, 3,"
+    })
+    void shouldRefuseToStartWhenItsQuorumsAreUnsafe(
+            final int r, final int w, final boolean isEventual, final int declared, final @Nullable String advice) {
+        tellAll(state(1, OURS, Standing.VOTES, ALL).withCluster(new ClusterFacts(OURS, declared)));
+        // Such a node cannot tell, and must not let the start succeed.
+        told.put("a:1", state(1, null, Standing.ASKING, ALL));
+        rig.quorums(r, w).peers(peer -> peer.ring = told.get(peer.name()).reportedBy(peer.name()));
+        if (isEventual) {
+            rig.eventual();
+        }
 
-        final String warning = rig.engine().ringHealth().warning();
-        if (warns) {
-            assertTrue(String.valueOf(warning).startsWith("writeQuorum=1 is below 2"), warning);
+        rig.begin();
+        rig.env.advance(2_000 * MS);
+
+        assertEquals(1, rig.starts.get());
+        if (advice == null) {
+            assertNull(rig.startError);
         } else {
-            assertNull(warning);
+            assertTrue(
+                    assertInstanceOf(RingMismatchException.class, rig.startError)
+                            .getMessage()
+                            .contains(advice),
+                    rig.startError::toString);
         }
     }
 
-    private RingState state(final long epoch, final UUID history, final Standing standing, final String... members) {
+    @Test
+    void shouldUseNoMemberWhenTheRingOutgrowsItsQuorums() {
+        tellAll(state(1, OURS, Standing.VOTES, "a:1"));
+        rig.seeds("a:1").quorums(1, 1);
+        start();
+        assertEquals(List.of("a:1"), used());
+
+        rig.peer("a:1").ring = state(2, OURS, Standing.VOTES, ALL).reportedBy("a:1");
+        refuseEpoch();
+
+        assertEquals(List.of(), used());
+        assertTrue(String.valueOf(rig.engine().ringHealth().problem()).contains("<= 3 replicas"));
+    }
+
+    private RingState state(
+            final long epoch, final @Nullable UUID history, final Standing standing, final String... members) {
         return rig.state(epoch, members)
                 .withRoster(new Roster(1, standing, "", 0, List.of()))
                 .withCluster(new ClusterFacts(history, 2));

@@ -150,6 +150,7 @@ class ForwardedPortsTest {
     @ValueSource(ints = {0, 1, 30})
     void shouldGoBackWhenItsTunnelsHaveLedToTheNamesakesForAWhile(final int secondsWithoutTunnels) {
         serve(MEMBERS, MEMBERS, LOCAL);
+        rig.followNewHistory();
         start();
         stop(PORTS);
         serve(PORTS, MEMBERS, LOCAL);
@@ -162,6 +163,25 @@ class ForwardedPortsTest {
         serve(PORTS.subList(0, 2), MEMBERS, REMOTE);
         runSeconds(120);
         rig.put(Rig.KEY, "v").assertOk();
+        forward();
+        runSeconds(120);
+
+        assertServesAt(PORTS);
+    }
+
+    @Test
+    void shouldWriteNothingWhenAllTunnelsLeadToTheNamesakes() {
+        serve(MEMBERS, MEMBERS, LOCAL);
+        start();
+        stop(PORTS);
+        serve(PORTS, MEMBERS, LOCAL);
+        for (int second = 0; second < 120; second++) {
+            rig.put(Rig.KEY, "v");
+            runSeconds(1);
+        }
+        assertFalse(rig.engine().ringHealth().healthy());
+
+        stop(PORTS);
         forward();
         runSeconds(120);
 

@@ -43,6 +43,8 @@ final class Rig implements AutoCloseable {
     private @Nullable QuorumEngine engine;
     private boolean scripted;
     private boolean isReliable;
+    private boolean followsNewHistory;
+    private boolean refusesUnsafeQuorums;
 
     private List<String> seeds = List.of("a:1", "b:1", "c:1");
     private RingConfig ring = RingConfig.DEFAULT.withVnodesPerWeight(16);
@@ -81,6 +83,16 @@ final class Rig implements AutoCloseable {
 
     Rig defaultWriteOrder() {
         writeOrder = null;
+        return this;
+    }
+
+    Rig followNewHistory() {
+        followsNewHistory = true;
+        return this;
+    }
+
+    Rig refuseUnsafeQuorums() {
+        refusesUnsafeQuorums = true;
         return this;
     }
 
@@ -208,7 +220,7 @@ final class Rig implements AutoCloseable {
                 timing,
                 limits,
                 reads,
-                new EngineConfig.Start(Set.of(), false, false, true),
+                new EngineConfig.Start(Set.of(), false, false, true, followsNewHistory, refusesUnsafeQuorums),
                 writeOrder);
         engine = new QuorumEngine(config, env, transport, listener);
         if (!scripted) {

@@ -25,6 +25,7 @@ import org.springframework.util.unit.DataSize;
  * @param metrics Which meters the client publishes. Default: basic.
  * @param dialTimeout How long a dial may take. Default: 5s.
  * @param connectInBackground Whether the application starts without waiting for its cluster. Default: true.
+ * @param followNewHistory Whether the client changes to a cluster that has replaced its own, and so lost its data. Default: false.
  * @param replicationFactor N, the copies of each key. Default: the cluster's.
  * @param readQuorum R, the replicas that must answer a get. Default: a majority of N.
  * @param writeQuorum W, the replicas that must acknowledge a write. Default: a majority of N.
@@ -74,6 +75,7 @@ public record QuorateProperties(
         @Nullable MetricsDetail metrics,
         @Nullable Duration dialTimeout,
         @Nullable Boolean connectInBackground,
+        @Nullable Boolean followNewHistory,
         @Nullable Integer replicationFactor,
         @Nullable Integer readQuorum,
         @Nullable Integer writeQuorum,

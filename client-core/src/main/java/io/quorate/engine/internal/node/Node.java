@@ -644,6 +644,7 @@ public final class Node {
     public void startOver() {
         trust.suspend();
         trust.clearStores();
+        trust.unpin();
         refusedEpoch.set(0);
     }
 

@@ -89,6 +89,11 @@ public final class NodeTrust {
         told = List.of();
     }
 
+    /** Lets the member have another store in the same epoch, as it does in another history. */
+    void unpin() {
+        pinnedEpoch = -1;
+    }
+
     /** Whether an answer comes from the store that reported the ring. */
     boolean isFrom(final long high, final long low) {
         return store.is(high, low) || (high | low) == 0;

@@ -8,7 +8,9 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +21,14 @@ import org.jspecify.annotations.Nullable;
  * history. An epoch proves little: members with a vote refuse a ring that no change of members has led to, but a node without a vote, or one that
  * has left, repeats whatever ring it was given.
  *
+ * <p>Once a client may have used a cluster, it is <i>bound</i> to that history. Another one lacks its keys, and would hand out its numbers and
+ * leases again.
+ *
  * <p><b>Threads.</b> Guarded by the lock of its {@link RingManager}.
  */
 final class ClusterChoice {
+
+    private final boolean followsNewHistory;
 
     /** The history of the ring in use; null while no node has told one. */
     private @Nullable UUID history;
@@ -29,6 +36,19 @@ final class ClusterChoice {
     private boolean isConfirmed = true;
     /** The ring in use, as a node has reported it. */
     private @Nullable RingState inUse;
+
+    /** Whether a member with a vote has told {@link #history}. */
+    private boolean hasVoter;
+    /** The members that have agreed in this history, until they are enough for a quorum. */
+    private final Set<String> witnesses = new HashSet<>();
+
+    private boolean hadQuorum;
+    /** Whether this history has had a ring of several members, which that of a stray node never has. */
+    private boolean hadPeers;
+
+    ClusterChoice(final boolean followsNewHistory) {
+        this.followsNewHistory = followsNewHistory;
+    }
 
     static @Nullable UUID historyOf(final RingState state) {
         final ClusterFacts cluster = state.cluster();
@@ -61,18 +81,45 @@ final class ClusterChoice {
 
     /** The client takes over this node's ring, whatever it has used before. */
     void start(final RingState state) {
-        history = historyOf(state);
+        if (!isOfSameHistory(state)) {
+            history = historyOf(state);
+            hasVoter = false;
+            witnesses.clear();
+            hadQuorum = false;
+            hadPeers = false;
+        }
         isConfirmed = vouches(state);
         inUse = state;
     }
 
     /** A node reports the ring in use. */
-    void agreed(final RingState state) {
+    void agreed(final Node node, final RingState state, final RingSnapshot ring) {
         if (history == null && (votes(state) || !isConfirmed)) {
             history = historyOf(state);
         }
         isConfirmed |= vouches(state);
         inUse = state;
+        hasVoter |= vouches(state) && isOfSameHistory(state);
+        hadPeers |= ring.nodeCount() > 1;
+        if (!hadQuorum && ring.indexOf(node.name()) >= 0) {
+            // Members without a vote count too: they may get it, and serve, without being asked again.
+            witnesses.add(node.name());
+            hadQuorum = witnesses.size() > ring.replicaCount() / 2;
+        }
+    }
+
+    private boolean isBound() {
+        return hasVoter && hadQuorum;
+    }
+
+    /** Whether this node votes in a cluster that the client will not change to. */
+    boolean refuses(final RingState state) {
+        return isBound() && !followsNewHistory && isOfOtherHistory(state) && votes(state);
+    }
+
+    /** Whether this node has an empty store. It may found another cluster at any moment, and its answers would not show that. */
+    boolean mayFoundAnother(final RingState state) {
+        return isBound() && state.cluster() != null && historyOf(state) == null && !votes(state);
     }
 
     boolean isOfOtherHistory(final RingState state) {
@@ -94,10 +141,14 @@ final class ClusterChoice {
     /** Whether this node's ring replaces the one in use in such a way that every node has to prove again that it is a member. */
     boolean startsOver(final RingState state, final Topology current) {
         final RingSnapshot ring = current.ring();
-        if (state.roster() == null) {
+        final boolean isOther = isOfOtherHistory(state);
+        if (mayFoundAnother(state)
+                || (refuses(state) && (hadPeers || state.nodes().size() == 1))) {
             return false;
         }
-        final boolean isOther = isOfOtherHistory(state);
+        if (state.roster() == null) {
+            return isOther && followsNewHistory && countVoters(current, historyOf(state)) == ring.nodeCount();
+        }
         final boolean sharesAMember = state.nodes().stream().anyMatch(member -> ring.indexOf(member.name()) >= 0);
         if (!votes(state)) {
             // Follow a higher epoch even from a node without a vote: the other members may have got their votes since
@@ -152,18 +203,27 @@ final class ClusterChoice {
         return count;
     }
 
+    private static String adviceOnNewHistory(final RingState state, final RingSnapshot ring) {
+        // No client follows a cluster that lacks one of its members.
+        final boolean canFollow = RingClaims.names(state.nodes()).containsAll(RingClaims.names(ring.nodes()));
+        return ". If the cluster was restored or has started empty, restart this client"
+                + (canFollow
+                        ? "; where data may be lost, as in a cache or in development, set follow-new-history=true in the URL"
+                        : "");
+    }
+
     /** Why a node must not be used with the ring in use, or null. */
     @Nullable
     String objection(final Node node, final RingState state, final Topology current) {
         if (isStray(state, current.ring())) {
             return "node " + node.name()
                     + " is a cluster of its own: start it on its own data directory, with the --ring or"
-                    + " --peers of the other members"
-                    + (current.ring().nodeCount() == 1 ? "; if the cluster is new, restart this client" : "");
+                    + " --peers of the other members; if the cluster is new, restart this client";
         }
         if (isOfOtherHistory(state)) {
             return "node " + node.name() + " belongs to another cluster: its history is " + historyOf(state) + ", not "
-                    + history + "; start it on its own data directory, with the --ring or --peers of the other members";
+                    + history + "; start it on its own data directory, with the --ring or --peers of the other members"
+                    + (refuses(state) ? adviceOnNewHistory(state, current.ring()) : "");
         }
         final long epoch = current.ring().epoch();
         final Roster roster = state.roster();

@@ -35,6 +35,7 @@ final class ClusterStart {
     private final Env env;
     private @Nullable StartHandler handler;
     private @Nullable QuorateException refusal;
+    private boolean isForbidden;
     private boolean settling;
     private long settleAtNs;
     private long deadlineNs;
@@ -76,6 +77,12 @@ final class ClusterStart {
         refusal = error;
     }
 
+    /** Records that the client's settings are unsafe for its cluster. The start fails, even if a node without a vote has given it a ring. */
+    void forbid(final QuorateException error) {
+        refuse(error);
+        isForbidden = true;
+    }
+
     /** Ends the start from outside; returns null if it has already ended. */
     @Nullable
     End abandon(final QuorateException error) {
@@ -87,6 +94,9 @@ final class ClusterStart {
     End poll(final long nowNs, final @Nullable Topology found, final Collection<Node> nodes) {
         if (handler == null) {
             return null;
+        }
+        if (isForbidden && !config.start().inBackground()) {
+            return end(handler, refusal);
         }
         if (found != null) {
             return mustSettle(nowNs, found, nodes) || mayBeStray(nowNs, found, nodes) ? null : end(handler, null);

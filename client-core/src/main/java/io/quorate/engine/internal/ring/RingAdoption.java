@@ -51,7 +51,7 @@ final class RingAdoption {
     private final Runnable onRingChanged;
     private final CurrentReplication replication;
     private final ReplicationChoice settings;
-    private final ClusterChoice choice = new ClusterChoice();
+    private final ClusterChoice choice;
     private final Map<String, RingState> seedAnswers = new LinkedHashMap<>();
 
     /** Whether an address from the ring has ever led to its member. If not, those addresses may mean other machines here. */
@@ -79,6 +79,7 @@ final class RingAdoption {
         this.start = start;
         this.onRingChanged = onRingChanged;
         this.replication = replication;
+        this.choice = new ClusterChoice(config.start().followsNewHistory());
         this.settings =
                 new ReplicationChoice(config.replication(), config.start().adopted());
     }
@@ -125,7 +126,7 @@ final class RingAdoption {
                 return refuteSettings(node, unfit, afterwards);
             }
         }
-        return state.legacy() ? adoptLegacy(afterwards) : adoptQuorate(node, state, store, prepared, afterwards);
+        return state.legacy() ? adoptLegacy(node, afterwards) : adoptQuorate(node, state, store, prepared, afterwards);
     }
 
     /** At the members' own addresses, it would never notice that its URL leads to the first cluster once more. */
@@ -267,6 +268,15 @@ final class RingAdoption {
         return problem;
     }
 
+    private String refuteQuorums(final Node node, final String problem, final List<Runnable> afterwards) {
+        node.trust().refute(problem);
+        start.forbid(new RingMismatchException(problem, ErrorDetails.PERMANENT));
+        if (topology.get() != null) {
+            afterwards.add(() -> trust.problem(node.name(), problem));
+        }
+        return problem;
+    }
+
     private boolean startsOver(final Node node, final RingState state, final Topology current) {
         return (node.name().equals(state.selfName()) || !current.includes(node))
                 && (choice.startsOver(state, current) || leadsBack(state, current));
@@ -277,10 +287,15 @@ final class RingAdoption {
         return choice.isConfirmed();
     }
 
-    private @Nullable String adoptLegacy(final List<Runnable> afterwards) {
+    private @Nullable String adoptLegacy(final Node node, final List<Runnable> afterwards) {
         final Topology current = topology.get();
         if (current != null) {
             return current.quorate() ? "an older server cannot report the ring of this cluster" : null;
+        }
+        final String unsafe =
+                QuorumRules.refusal(replication.get(), config.seeds().size(), null);
+        if (unsafe != null && config.start().refusesUnsafeQuorums()) {
+            return refuteQuorums(node, unsafe, afterwards);
         }
         publish(RingSnapshot.build(seedDescriptors(), replication.get().ring(), 0), false, afterwards);
         afterwards.add(() -> listener.onConfigurationWarning(
@@ -317,13 +332,28 @@ final class RingAdoption {
                     }
                     node.trust().roster(state.roster());
                     node.trust().clearStores();
+                    if (choice.refuses(state)) {
+                        node.trust().refute(objection);
+                    }
                     return contradiction(node, objection, afterwards);
+                }
+                if (choice.mayFoundAnother(state)) {
+                    return awaitHistory(node, state);
                 }
             }
         } else {
             choice.start(state);
         }
         return adoptFromMember(node, state, store, prepared, afterwards);
+    }
+
+    /** No contradiction: a member that has lost its store learns its cluster's history before it takes any write. */
+    private String awaitHistory(final Node node, final RingState state) {
+        node.trust().roster(state.roster());
+        final String problem = "it has no vote, and does not know its cluster yet: "
+                + Objects.requireNonNull(state.roster()).progress();
+        node.trust().distrust(problem);
+        return problem;
     }
 
     /** Replaces the ring in use by this node's. Every other node has to prove again that it is a member. */
@@ -402,6 +432,11 @@ final class RingAdoption {
             }
             return contradiction(node, wrong, afterwards);
         }
+        // Before its ring is adopted: once that has grown, the members refuse operations by the one in use.
+        final String unsafe = QuorumRules.refusal(replication.get(), state);
+        if (unsafe != null && config.start().refusesUnsafeQuorums()) {
+            return refuteQuorums(node, unsafe, afterwards);
+        }
         members.identify(node, state, afterwards);
         if (RingClaims.isNewer(state, current)) {
             final RingConfig placement = replication.get().ring();
@@ -415,9 +450,7 @@ final class RingAdoption {
         }
         trust.agrees(node.name());
         if (state.epoch() == used.ring().epoch()) {
-            choice.agreed(state);
-            final String unsafe = RingClaims.unsafeWriteQuorum(state, replication.get());
-            afterwards.add(() -> trust.warnOfCluster(unsafe));
+            choice.agreed(node, state, used.ring());
         }
         return state.epoch() < used.ring().epoch() ? "its ring is of the older epoch " + state.epoch() : null;
     }

@@ -5,7 +5,6 @@ import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.StoreId;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.quorum.Consistency;
-import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingSnapshot;
@@ -31,22 +30,6 @@ final class RingClaims {
         final RingFingerprint cluster = RingFingerprint.parse(state.fingerprintText());
         return state.fingerprintWith(own.ring(), own.consistency() == Consistency.LINEARIZABLE)
                 .differenceTo(cluster);
-    }
-
-    /** A warning if the cluster may lose writes that this client's quorums promise to keep; null otherwise. */
-    static @Nullable String unsafeWriteQuorum(final RingState state, final Replication own) {
-        final ClusterFacts cluster = state.cluster();
-        final int replicas =
-                Math.min(own.ring().replicationFactor(), state.members().size());
-        if (cluster == null
-                || own.writeQuorum() >= cluster.safeWriteQuorum()
-                || own.readQuorum() + own.writeQuorum() <= replicas) {
-            return null;
-        }
-        return "writeQuorum=" + own.writeQuorum() + " is below " + cluster.safeWriteQuorum()
-                + ", which this cluster counts on when it rebuilds a lost replica, so acknowledged writes may then be"
-                + " lost without an error: raise writeQuorum, or give the cluster a write quorum of "
-                + own.writeQuorum() + " with the --write-quorum of any one node, or of 'quorate redis configure'";
     }
 
     /** Whether this state replaces the current ring. */

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -42,9 +41,6 @@ final class RingTrust {
     private final Set<String> unfit = new TreeSet<>();
     /** What operators should know of members that work, by member. */
     private final Map<String, String> warnings = new TreeMap<>();
-
-    /** What operators should know of the whole cluster, or null. */
-    private @Nullable String clusterWarning;
 
     private boolean isLastFailureExcused;
     private boolean isClockBehind;
@@ -78,19 +74,6 @@ final class RingTrust {
             warnings.remove(node);
         } else {
             warnings.put(node, "node " + node + ": " + text);
-        }
-    }
-
-    /** Records what operators should know of the whole cluster, or that there is nothing any more. */
-    void warnOfCluster(final @Nullable String text) {
-        synchronized (this) {
-            if (Objects.equals(text, clusterWarning)) {
-                return;
-            }
-            clusterWarning = text;
-        }
-        if (text != null) {
-            listener.onConfigurationWarning(text);
         }
     }
 
@@ -171,9 +154,6 @@ final class RingTrust {
         }
         all.addAll(clocks.warnings());
         all.addAll(SpaceWatch.warningsOf(topology));
-        if (clusterWarning != null) {
-            all.add(clusterWarning);
-        }
         return new RingHealth(
                 why == null,
                 why,

@@ -6,9 +6,13 @@ import static io.quorate.transport.redis.Deployment.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.error.QuorateException;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.internal.Poll;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +62,33 @@ class ClusterHistoryTest {
             cluster.assertNoWrongAnswer();
         }
         cluster.assertEveryKey();
+    }
+
+    @Test
+    void shouldServeOnlyAClientThatFollowsWhenASecondClusterIsFounded() throws Exception {
+        final List<Path> own = foundAndWrite();
+        try (QuorateClient staying = cluster.client(USUAL).connect();
+                QuorateClient following =
+                        cluster.client(USUAL).followNewHistory(true).connect()) {
+            emptyAll();
+            cluster.init(USUAL, A, B, C);
+
+            Poll.until(
+                    "one client has followed",
+                    () -> following.nodes().stream().allMatch(node -> node.lastProblem() == null)
+                            && following.ringHealth().healthy());
+            assertFalse(following.get("k").found());
+            Poll.until(
+                    "the other says why not",
+                    () -> String.valueOf(staying.ringHealth().problem()).contains("follow-new-history"));
+            assertThrows(QuorateException.class, () -> staying.get("k"));
+
+            for (final int server : ALL) {
+                cluster.restartOn(server, own.get(server));
+            }
+            Poll.until("it has resumed", () -> staying.ringHealth().healthy());
+            assertTrue(staying.get("k").found());
+        }
     }
 
     @Test

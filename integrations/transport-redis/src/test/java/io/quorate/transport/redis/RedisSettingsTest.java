@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.engine.Replication;
+import io.quorate.error.RingMismatchException;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.RingConfig;
 import java.io.IOException;
@@ -165,14 +166,14 @@ class RedisSettingsTest {
     }
 
     @Test
-    void shouldWarnAClientWhenItsWriteQuorumIsBelowTheClusters() throws Exception {
+    void shouldRefuseAClientWhenItsWriteQuorumIsBelowTheClusters() throws Exception {
         cluster.init(USUAL, A, B, C);
-        try (QuorateClient client =
-                cluster.client(USUAL).readQuorum(3).writeQuorum(1).connect()) {
-            assertSays(
-                    "give the cluster a write quorum of 1",
-                    String.valueOf(client.ringHealth().warning()));
-        }
+        assertSays(
+                "quorate redis configure --write-quorum 1",
+                String.valueOf(assertThrows(
+                                RingMismatchException.class,
+                                cluster.client(USUAL).readQuorum(3).writeQuorum(1)::connect)
+                        .getMessage()));
 
         cluster.configure(null, 1);
 
