@@ -37,7 +37,7 @@ final class OptionGroups {
     private static final List<Topic> SHARED = List.of(
             new Topic(
                     "Replication",
-                    "consistency replication-factor read-quorum write-quorum read-fan-out client-zone linearizable-puts epoch hash hash-key-file vnodes"),
+                    "consistency replication-factor read-quorum write-quorum write-order read-fan-out client-zone linearizable-puts epoch hash hash-key-file vnodes"),
             new Topic("Connection", "transport timeout attempt-timeout dial-timeout binary idle legacy"),
             new Topic(
                     "Security",

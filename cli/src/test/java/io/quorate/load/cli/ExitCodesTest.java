@@ -140,7 +140,7 @@ class ExitCodesTest {
             final Cli.Result result = load(
                     "run",
                     "--target=" + nodes.target()
-                            + " --overwrite"
+                            + " --overwrite --write-order=clock"
                             + " --dial-timeout=60s --timeout=30s --mix=get=50,put=50 --rate=200 --duration=1s --warmup=0s --out="
                             + out);
 
@@ -157,9 +157,13 @@ class ExitCodesTest {
 
             final Cli.Result loaded = load(
                     "load",
-                    "--target=" + nodes.target() + " --overwrite --dial-timeout=60s --out=" + temp.resolve("load"));
+                    "--target=" + nodes.target() + " --overwrite --write-order=clock --dial-timeout=60s --out="
+                            + temp.resolve("load"));
             assertEquals(ExitCode.FAILED, loaded.exitCode(), loaded.toString());
             assertTrue(loaded.err().contains("20 of them already had a newer version"), loaded.err());
+
+            load("load", "--target=" + nodes.target() + " --overwrite --dial-timeout=60s --out=" + temp.resolve("next"))
+                    .expect(ExitCode.CANNOT_CONNECT, "purge");
         }
     }
 

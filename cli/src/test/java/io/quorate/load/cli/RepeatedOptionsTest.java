@@ -57,6 +57,7 @@ class RepeatedOptionsTest {
 
     /** Without them there is none of what they ask for. */
     private static final Set<String> NOTHING_BY_DEFAULT = Set.of(
+            "write-order",
             "steps",
             "ops",
             "closed",
@@ -112,6 +113,7 @@ class RepeatedOptionsTest {
         values.put("binary", List.of("true", "false"));
         values.put("read-quorum", List.of("1", "3"));
         values.put("write-quorum", List.of("1", "3"));
+        values.put("write-order", List.of("real-time", "clock"));
         values.put("timeout", List.of("0.5h", "1500us"));
         values.put("attempt-timeout", List.of("1s"));
         values.put("read-fan-out", List.of("quorum"));

@@ -90,8 +90,10 @@ class ReplicaClusterTest {
         assertEquals(
                 operations,
                 summary.nodes().stream().mapToLong(ReplicaSummary.Node::last).sum());
-        assertEquals(NODES * operations, summary.traffic().sends());
-        assertEquals(NODES * operations, summary.traffic().replies());
+        // A put and a delete read the version first.
+        final long rounds = operations + 2L * OPERATIONS;
+        assertEquals(NODES * rounds, summary.traffic().sends());
+        assertEquals(NODES * rounds, summary.traffic().replies());
         assertEquals(
                 summary.traffic().lateReplies(),
                 summary.nodes().stream()

@@ -1,10 +1,13 @@
 package io.quorate.load.cli.data;
 
+import io.quorate.error.ClockSkewException;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** Versions that a wrong clock has left. They hide every write until their time. */
@@ -22,6 +25,16 @@ public final class FutureVersions {
         return version != null
                 && HybridLogicalClock.wallMsOf(version.timestamp()) - System.currentTimeMillis()
                         > HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
+    }
+
+    /** Gives a write the result {@code blocked} if it fails for such a version, so that a command goes on with its other keys. */
+    static <T> CompletableFuture<T> orIfBlocked(final CompletableFuture<T> write, final T blocked) {
+        return write.exceptionallyCompose(fault -> {
+            final Throwable cause = fault instanceof CompletionException ? fault.getCause() : fault;
+            return cause instanceof ClockSkewException skew && skew.futureVersion() != null
+                    ? CompletableFuture.completedFuture(blocked)
+                    : CompletableFuture.failedFuture(fault);
+        });
     }
 
     /** Fails a command whose writes to so many keys have had no effect. */

@@ -69,7 +69,7 @@ public final class ImportCommand implements Callable<Integer> {
                         importer);
             }
             spec.commandLine().getOut().println(importer.result());
-            FutureVersions.requireNone(importer.hiddenCount());
+            importer.requireEffect();
             return ExitCode.OK;
         } catch (final IOException e) {
             throw new CommandFailure(ExitCode.USAGE, "cannot read " + name + ": " + FileErrors.of(e), e);

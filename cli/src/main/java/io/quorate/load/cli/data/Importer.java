@@ -36,6 +36,7 @@ final class Importer {
         EQUAL,
         DIFFERENT,
         HIDDEN,
+        FROM_THE_FUTURE,
         EXPIRED
     }
 
@@ -97,20 +98,25 @@ final class Importer {
     }
 
     private CompletableFuture<Effect> put(final Item item) {
-        return puts.call(item)
-                .thenCompose(put ->
-                        put.superseded() ? causeOfLoss(item) : CompletableFuture.completedFuture(Effect.WRITTEN));
+        return FutureVersions.orIfBlocked(
+                puts.call(item)
+                        .thenCompose(put -> HiddenWrites.isHidden(client, put.superseded())
+                                ? causeOfLoss(item)
+                                : CompletableFuture.completedFuture(Effect.WRITTEN)),
+                Effect.FROM_THE_FUTURE);
     }
 
     /** A put that does not ask for the previous value does not learn its version either. */
     private CompletableFuture<Effect> causeOfLoss(final Item item) {
         return gets.call(item.key())
-                .thenApply(found -> FutureVersions.isFromTheFuture(found.version()) ? Effect.HIDDEN : Effect.DIFFERENT);
+                .thenApply(found ->
+                        FutureVersions.isFromTheFuture(found.version()) ? Effect.FROM_THE_FUTURE : Effect.HIDDEN);
     }
 
-    /** How many writes a version from the future hides. */
-    long hiddenCount() {
-        return counts.getOrDefault(Effect.HIDDEN, 0L);
+    /** Fails if newer versions have kept any write from taking effect. */
+    void requireEffect() {
+        FutureVersions.requireNone(counts.getOrDefault(Effect.FROM_THE_FUTURE, 0L));
+        HiddenWrites.requireNone(counts.getOrDefault(Effect.HIDDEN, 0L));
     }
 
     private CompletableFuture<Effect> writeAtomic(final Item item) {
@@ -139,10 +145,9 @@ final class Importer {
     String result() {
         return "wrote " + Numbers.counted(counts.getOrDefault(Effect.WRITTEN, 0L), "key")
                 + part(Effect.EQUAL, "had that value already")
-                + part(
-                        Effect.DIFFERENT,
-                        overwrites ? "kept a newer version" : "kept another value, which --overwrite would replace")
-                + part(Effect.HIDDEN, "kept a version from the future") + part(Effect.EXPIRED, "had expired");
+                + part(Effect.DIFFERENT, "kept another value, which --overwrite would replace")
+                + part(Effect.HIDDEN, "kept a newer version")
+                + part(Effect.FROM_THE_FUTURE, "kept a version from the future") + part(Effect.EXPIRED, "had expired");
     }
 
     private String part(final Effect effect, final String words) {

@@ -30,6 +30,12 @@ public final class PrefixDelete {
     /** A delete takes space before it frees more. A full node gets that back when it purges, or rewrites its files. */
     private static final long FULL_MINUTES = 6;
 
+    private enum Effect {
+        DELETED,
+        NEWER,
+        FROM_THE_FUTURE
+    }
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
@@ -95,16 +101,18 @@ public final class PrefixDelete {
                 .println(result()
                         + (count + changedCount + leaseCount == 0 ? listing.hint() : listing.hintOnKind() + next));
         FutureVersions.requireNone(futureCount);
+        // An atomic key that has changed since it was listed is meant to stay.
+        HiddenWrites.requireNone(isAtomic ? 0 : changedCount);
     }
 
     private void take(final QuorateClient client, final Item item) {
         if (item.isLease()) {
             leaseCount++;
         } else if (isConfirmed) {
-            deletes.start(() -> delete(client, item), isGone -> {
-                count += isGone ? 1 : 0;
-                changedCount += isGone ? 0 : 1;
-                futureCount += !isGone && FutureVersions.isFromTheFuture(item.version()) ? 1 : 0;
+            deletes.start(() -> delete(client, item), effect -> {
+                count += effect == Effect.DELETED ? 1 : 0;
+                changedCount += effect == Effect.DELETED ? 0 : 1;
+                futureCount += effect == Effect.FROM_THE_FUTURE ? 1 : 0;
             });
         } else {
             count++;
@@ -112,15 +120,19 @@ public final class PrefixDelete {
     }
 
     /** An atomic key goes by its version, since it may have become a lease. */
-    private static CompletableFuture<Boolean> delete(final QuorateClient client, final Item item) {
+    private static CompletableFuture<Effect> delete(final QuorateClient client, final Item item) {
+        final Effect kept = FutureVersions.isFromTheFuture(item.version()) ? Effect.FROM_THE_FUTURE : Effect.NEWER;
         return item.kind() == Item.Kind.ATOMIC
                 ? client.atomic()
                         .async()
                         .delete(item.key(), Objects.requireNonNull(item.version()))
-                        .thenApply(result -> !result.value().found())
-                : client.async()
-                        .delete(item.key(), CallOptions.DEFAULT.withWantPrevious(false))
-                        .thenApply(result -> !result.superseded());
+                        .thenApply(result -> result.value().found() ? kept : Effect.DELETED)
+                : FutureVersions.orIfBlocked(
+                        client.async()
+                                .delete(item.key(), CallOptions.DEFAULT.withWantPrevious(false))
+                                .thenApply(result ->
+                                        HiddenWrites.isHidden(client, result.superseded()) ? kept : Effect.DELETED),
+                        Effect.FROM_THE_FUTURE);
     }
 
     /** A second delete does no harm, so one in doubt is repeated too. */

@@ -2,6 +2,7 @@ package io.quorate.load.cli.operation;
 
 import io.quorate.DeleteResult;
 import io.quorate.QuorateClient;
+import io.quorate.error.ClockSkewException;
 import io.quorate.load.cli.data.Hints;
 import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.data.PrefixDelete;
@@ -44,7 +45,9 @@ public final class DeleteCommand extends OperationCommand {
             if (!result.previous().exists()) {
                 Hints.onAbsent(connected, Item.Kind.PLAIN, bytes, "delete").ifPresent(this::warn);
             }
-            return written(result.version(), result.previous(), result.superseded());
+            return written(connected, result.version(), result.previous(), result.superseded());
+        } catch (final ClockSkewException e) {
+            return blocked(e);
         }
     }
 

@@ -4,7 +4,9 @@ import static io.quorate.load.cli.data.FutureVersions.isFromTheFuture;
 
 import io.quorate.Previous;
 import io.quorate.QuorateClient;
+import io.quorate.error.ClockSkewException;
 import io.quorate.load.cli.data.FutureVersions;
+import io.quorate.load.cli.data.HiddenWrites;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.TargetOptions;
@@ -55,16 +57,28 @@ abstract class OperationCommand implements Callable<Integer> {
     }
 
     /** Prints the result of a write, and returns the exit code. */
-    final int written(final Version version, final Previous previous, final boolean superseded) {
+    final int written(
+            final QuorateClient connected, final Version version, final Previous previous, final boolean superseded) {
         spec.commandLine().getOut().println(spec.name() + " version " + version + ", before: " + before(previous));
-        if (!superseded) {
+        if (!HiddenWrites.isHidden(connected, superseded)) {
             return ExitCode.OK;
         }
         warn("a replica has a newer version, so gets will not return this " + spec.name());
-        if (!isFromTheFuture(previous.version())) {
-            return ExitCode.OK;
+        if (isFromTheFuture(previous.version())) {
+            warnOfFuture(previous.version());
+        } else {
+            warn(HiddenWrites.ADVICE);
         }
-        warnOfFuture(previous.version());
+        return ExitCode.FAILED;
+    }
+
+    /** Explains a write that a version from the future has kept out, and returns the exit code. Throws if a clock is the cause. */
+    final int blocked(final ClockSkewException error) {
+        if (error.futureVersion() == null) {
+            throw error;
+        }
+        warn("the " + spec.name() + " was not applied");
+        warnOfFuture(error.futureVersion());
         return ExitCode.FAILED;
     }
 

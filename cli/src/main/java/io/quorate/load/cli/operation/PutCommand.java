@@ -2,6 +2,7 @@ package io.quorate.load.cli.operation;
 
 import io.quorate.PutResult;
 import io.quorate.QuorateClient;
+import io.quorate.error.ClockSkewException;
 import picocli.CommandLine.Command;
 
 /** Writes a value. */
@@ -17,7 +18,8 @@ import picocli.CommandLine.Command;
             "  quorate put --target quorate://127.0.0.1:7001 --key-hex 00ff --value-file image.png",
             "  date | tr -d '\\n' | quorate put --target quorate://127.0.0.1:7001 now --value-file -",
             "",
-            "Exit code 1 with INDETERMINATE in the message means that the value may or may not have been written."
+            "Exit code 1 with INDETERMINATE in the message means that the value may or may not have been written. In clock order, it"
+                    + " also exits with 1 if a newer version hides the put."
         })
 public final class PutCommand extends ValueCommand {
 
@@ -25,7 +27,9 @@ public final class PutCommand extends ValueCommand {
     int call(final byte[] key, final byte[] value) {
         try (QuorateClient connected = connect()) {
             final PutResult result = connected.put(key, value);
-            return written(result.version(), result.previous(), result.superseded());
+            return written(connected, result.version(), result.previous(), result.superseded());
+        } catch (final ClockSkewException e) {
+            return blocked(e);
         }
     }
 }

@@ -190,9 +190,9 @@ class LoadCommandTest {
     @Test
     @Tag("full")
     void shouldAccuseNobodyWhenTheQuorumsPromiseNothing() {
-        load("--read-quorum=1", "--write-quorum=1");
+        load("--read-quorum=1", "--write-quorum=1", "--consistency=eventual");
         client.delete(key(7));
-        final Cli.Result result = load("--read-quorum=1", "--write-quorum=1");
+        final Cli.Result result = load("--read-quorum=1", "--write-quorum=1", "--consistency=eventual");
         assertEquals(ExitCode.FAILED, result.exitCode(), "a key of the checkpoint is gone: " + result);
         assertTrue(result.out().contains("; with the promise of this target, neither is a violation"), result.out());
     }

@@ -289,7 +289,14 @@ class OperationCommandsTest {
             assertTrue(put.err().contains("needed 2 of 3 replicas"), put.err());
             assertTrue(put.err().contains(few.address(1)) && put.err().contains(few.address(2)), put.err());
 
-            final Cli.Result one = Cli.run("put", PATIENT, "--write-quorum=1", "--target=" + few.target(), "key", "v");
+            final Cli.Result one = Cli.run(
+                    "put",
+                    PATIENT,
+                    "--write-quorum=1",
+                    "--consistency=eventual",
+                    "--target=" + few.target(),
+                    "key",
+                    "v");
             assertEquals(0, one.exitCode(), one.toString());
         }
     }

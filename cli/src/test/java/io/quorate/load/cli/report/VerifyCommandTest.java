@@ -207,7 +207,7 @@ class VerifyCommandTest {
         for (int key = 1; key <= 10; key++) {
             put(key, RUN, -1L - key, key);
         }
-        save(nodes.target(), ", \"read-quorum\": 1, \"write-quorum\": 1");
+        save(nodes.target(), ", \"read-quorum\": 1, \"write-quorum\": 1, \"consistency\": \"eventual\"");
         final Cli.Result result = verify();
 
         assertEquals(ExitCode.OK, result.exitCode(), result.toString());

@@ -1,5 +1,7 @@
 package io.quorate.load.cli.restore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorate.load.cli.Cli;
 import io.quorate.node.PeerEntry;
 import io.quorate.version.HybridLogicalClock;
@@ -7,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,16 +44,42 @@ final class CommandEffectTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3600, 1, reset-clock.*keeps all values", "9, 0, ''"})
-    void shouldFailOnlyWhenAVersionFromTheFutureHidesAWrite(final long aheadS, final int exitCode, final String advice)
-            throws Exception {
+    @CsvSource({
+        "real-time, 3600, 1, reset-clock.*keeps all values",
+        "clock, 3600, 1, reset-clock.*keeps all values",
+        "real-time, 8, 0, ''",
+        "clock, 9, 1, use --write-order=real-time"
+    })
+    void shouldFailOnlyWhenANewerVersionKeepsAWriteFromTakingEffect(
+            final String order, final long aheadS, final int exitCode, final String advice) throws Exception {
         final Path file = Files.writeString(temp.resolve("file"), "{\"key\":\"k\",\"value\":\"good\"}\n");
-        for (final String line : List.of("delete --prefix=k --yes", "import --overwrite " + file, "put k good")) {
-            final long timestamp = HybridLogicalClock.of(System.currentTimeMillis() + 1_000 * aheadS, 0);
-            cluster.fill(List.of(new PeerEntry(new byte[] {'k'}, false, timestamp, 1, new byte[] {'v'})));
+        for (final String line :
+                List.of("delete --prefix=k --yes", "delete k", "import --overwrite " + file, "put k good")) {
+            plant("k", aheadS);
 
-            run(line).expect(exitCode, advice);
+            run(line + " --write-order=" + order).expect(exitCode, advice);
+
+            final boolean isGone = exitCode == 0 && line.startsWith("delete");
+            run("get k").expect(isGone ? 1 : 0, isGone ? "is absent" : exitCode == 0 ? "good" : "planted");
         }
+    }
+
+    @Test
+    void shouldGoOnWithTheOtherKeysWhenOneHasAVersionFromTheFuture() throws Exception {
+        plant("k2", 3600);
+        final Path file = Files.write(
+                temp.resolve("file"),
+                Stream.of("k1", "k2", "k3")
+                        .map(key -> "{\"key\":\"" + key + "\",\"value\":\"good\"}")
+                        .toList());
+
+        run("import --overwrite " + file).expect(1, "wrote 2 keys; 1 key kept a version from the future");
+        run("delete --prefix=k --yes").expect(1, "deleted 2 plain keys; 1 key kept a newer version");
+    }
+
+    private void plant(final String key, final long aheadS) throws Exception {
+        final long timestamp = HybridLogicalClock.of(System.currentTimeMillis() + 1_000 * aheadS, 0);
+        cluster.fill(List.of(new PeerEntry(key.getBytes(UTF_8), false, timestamp, 1, "planted".getBytes(UTF_8))));
     }
 
     @Test

@@ -113,6 +113,7 @@ class RunCommandTest {
         Cli.run(
                 "run",
                 "--target=inprocess",
+                "--write-order=clock",
                 "--ops=300",
                 "--rate=1000",
                 "--warmup=0s",

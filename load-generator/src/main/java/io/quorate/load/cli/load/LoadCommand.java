@@ -103,7 +103,8 @@ public final class LoadCommand implements Callable<Integer> {
             "read-quorum",
             "sample",
             "timeout",
-            "workload");
+            "workload",
+            "write-order");
 
     /** What decides which keys there are, and what they hold. */
     private static final List<String> KEY_OPTIONS =
@@ -291,7 +292,7 @@ public final class LoadCommand implements Callable<Integer> {
     }
 
     private Map<String, Object> resolved(final TargetName name) {
-        final Map<String, @Nullable Object> decided = TargetRules.decided(name);
+        final Map<String, @Nullable Object> decided = TargetRules.decided(client, name);
         decided.putAll(keySpace.decided());
         return config.resolved(decided);
     }

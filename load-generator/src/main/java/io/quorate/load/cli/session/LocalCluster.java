@@ -77,6 +77,9 @@ final class LocalCluster implements QuorateTarget.Cluster {
         if (clients.options().reach().linearizablePuts()) {
             nodeOptions.add("--linearizable-puts");
         }
+        if (clients.options().writeQuorum() < clients.options().reach().majority()) {
+            nodeOptions.add("--write-quorum=" + clients.options().writeQuorum());
+        }
         if (tls != null) {
             nodeOptions.add("--tls-cert=" + tls.certificate());
             nodeOptions.add("--tls-key=" + tls.key());

@@ -42,8 +42,8 @@ class ReleasedCommandsTest {
     /** The default is 1 still, but the option has to know whether it was given. */
     private static final String EPOCH_DEFAULT = "quorate node sets --epoch to 1";
 
-    /** For three replicas that is 2 still. Other clusters get what their write quorum needs, since 2 could lose writes there. */
-    private static final String REBUILD_DEFAULT = "quorate redis rebuild sets --read-quorum to 2";
+    /** For three replicas they are 2 still. With more, quorums of 2 could miss each other. */
+    private static final String QUORUM_DEFAULTS = ".* sets --(read|write)-quorum to 2";
 
     /** With auto, those 5 s of warm-up and the measured operations are the same still. Another load comes before them. */
     private static final String WARMUP_DEFAULT = "sets --warmup to 5s";
@@ -102,7 +102,7 @@ class ReleasedCommandsTest {
                 .filter(fact ->
                         !now.contains(fact) && !fact.contains(OptionList.REQUIRES) && !fact.equals(EPOCH_DEFAULT))
                 .filter(fact -> !fact.endsWith(WARMUP_DEFAULT))
-                .filter(fact -> !fact.equals(REBUILD_DEFAULT) && !isFurtherParameter(fact))
+                .filter(fact -> !fact.matches(QUORUM_DEFAULTS) && !isFurtherParameter(fact))
                 .toList();
         final List<String> newlyRequired = now.stream()
                 .filter(fact -> fact.contains(OptionList.REQUIRES) && !then.contains(fact))

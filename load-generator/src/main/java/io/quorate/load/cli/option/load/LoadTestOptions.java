@@ -119,7 +119,7 @@ public final class LoadTestOptions {
     /** What the options leave to this program or to the target, by option name. */
     public Map<String, @Nullable Object> decided(final Workload planned) {
         final Map<String, @Nullable Object> decided = new HashMap<>(TargetRules.transport(client.reach()));
-        decided.putAll(TargetRules.decided(target()));
+        decided.putAll(TargetRules.decided(client, target()));
         decided.putAll(workload.decided(planned));
         return decided;
     }

@@ -121,10 +121,12 @@ public final class TargetRules {
         }
     }
 
-    /** What a target decides about options: its password is not shown, and what it would ignore has no value. */
-    public static Map<String, @Nullable Object> decided(final TargetName target) {
+    /** The quorums in effect, and what a target decides: its password is not shown, and what it would ignore has no value. */
+    public static Map<String, @Nullable Object> decided(final ClientOptions client, final TargetName target) {
         final Map<String, @Nullable Object> decided = new HashMap<>();
         decided.put("target", target.text());
+        decided.put("read-quorum", Integer.toString(client.readQuorum()));
+        decided.put("write-quorum", Integer.toString(client.writeQuorum()));
         if (target.kind() == TargetName.Kind.PLUGIN) {
             quorateOnly().forEach(option -> decided.put(option.substring(2), null));
         }
@@ -170,6 +172,8 @@ public final class TargetRules {
         if (!client.quorumsOverlap() || client.reach().isEventual()) {
             return Promise.EVENTUAL;
         }
+        // Real-time order alone is not enough: servers may turn out to be older, and other writers may go by their
+        // clocks.
         return client.reach().linearizablePuts() ? Promise.LINEARIZABLE : Promise.REGULAR;
     }
 

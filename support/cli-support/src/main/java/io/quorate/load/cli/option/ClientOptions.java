@@ -3,14 +3,18 @@ package io.quorate.load.cli.option;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.quorum.ReadFanOut;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import java.time.Duration;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** Options for operations: quorums and timeouts. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -25,16 +29,27 @@ public final class ClientOptions {
     @Option(
             names = "--read-quorum",
             paramLabel = "R",
-            defaultValue = "2",
-            description = "Replicas that must answer a get (default: ${DEFAULT-VALUE}).")
-    private int readQuorum;
+            description =
+                    "Replicas that must answer a get. R + W must exceed the number of a key's replicas, except with"
+                            + " --consistency=eventual (default: a majority of N).")
+    private @Nullable Integer readQuorum;
 
     @Option(
             names = "--write-quorum",
             paramLabel = "W",
-            defaultValue = "2",
-            description = "Replicas that must acknowledge a put or delete (default: ${DEFAULT-VALUE}).")
-    private int writeQuorum;
+            description = "Replicas that must acknowledge a put or delete. Less than a majority must be declared to the"
+                    + " cluster (default: a majority of N).")
+    private @Nullable Integer writeQuorum;
+
+    @Option(
+            names = "--write-order",
+            paramLabel = "ORDER",
+            converter = WriteOrders.class,
+            description =
+                    "Which of two writes of a key wins. real-time: the later one, since each reads the newest version"
+                            + " first; clock: the one whose client's clock is ahead, which saves a round trip (default: real-time;"
+                            + " clock with --consistency=eventual, a W below a majority, or older servers).")
+    private @Nullable WriteOrder writeOrder;
 
     @Option(
             names = "--read-fan-out",
@@ -78,7 +93,12 @@ public final class ClientOptions {
 
     /** {@return whether every read quorum shares a replica with every write quorum} */
     public boolean quorumsOverlap() {
-        return readQuorum + writeQuorum > reach.ring().config().replicationFactor();
+        return readQuorum() + writeQuorum() > reach.ring().config().replicationFactor();
+    }
+
+    /** {@return R} */
+    public int readQuorum() {
+        return readQuorum == null ? reach.majority() : readQuorum;
     }
 
     /** Overrides the read quorum. */
@@ -86,12 +106,17 @@ public final class ClientOptions {
         readQuorum = replicas;
     }
 
+    /** {@return W} */
+    public int writeQuorum() {
+        return writeQuorum == null ? reach.majority() : writeQuorum;
+    }
+
     /** Checks the options before anything is opened. */
     public void check() {
         reach.check();
         final RingConfig config = reach.ring().config();
-        checkQuorum("--read-quorum", readQuorum, config.replicationFactor());
-        checkQuorum("--write-quorum", writeQuorum, config.replicationFactor());
+        checkQuorum("--read-quorum", readQuorum(), config.replicationFactor());
+        checkQuorum("--write-quorum", writeQuorum(), config.replicationFactor());
         reach.checkTime("--timeout", timeout);
         reach.checkTime("--attempt-timeout", attemptTimeout);
         try {
@@ -121,9 +146,12 @@ public final class ClientOptions {
     public QuorateClientBuilder client() {
         // An attempt cannot take longer than the operation that it is part of.
         final Duration attempt = timeout.compareTo(attemptTimeout) < 0 ? timeout : attemptTimeout;
-        return reach.client()
-                .readQuorum(readQuorum)
-                .writeQuorum(writeQuorum)
+        final QuorateClientBuilder builder = reach.client();
+        if (writeOrder != null) {
+            builder.writeOrder(writeOrder);
+        }
+        return builder.readQuorum(readQuorum())
+                .writeQuorum(writeQuorum())
                 .readFanOut(readFanOut)
                 .zone(zone())
                 .requestTimeout(timeout)
@@ -132,6 +160,17 @@ public final class ClientOptions {
 
     /** {@return replicas and quorums, for example {@code N=3 R=2 W=2}} */
     public String quorums() {
-        return "N=" + reach.ring().config().replicationFactor() + " R=" + readQuorum + " W=" + writeQuorum;
+        return "N=" + reach.ring().config().replicationFactor() + " R=" + readQuorum() + " W=" + writeQuorum();
+    }
+
+    /** Reads an order as a URL spells it. */
+    static final class WriteOrders implements ITypeConverter<WriteOrder> {
+        @Override
+        public WriteOrder convert(final String text) {
+            return Arrays.stream(WriteOrder.values())
+                    .filter(order -> OptionNames.value(order).equalsIgnoreCase(text))
+                    .findFirst()
+                    .orElseThrow(() -> new TypeConversionException("'" + text + "' must be real-time or clock"));
+        }
     }
 }

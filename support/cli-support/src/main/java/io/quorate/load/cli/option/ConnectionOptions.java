@@ -55,8 +55,8 @@ public final class ConnectionOptions {
             paramLabel = "LEVEL",
             defaultValue = "quorum",
             description = "Consistency level. quorum: gets never go backwards; eventual: a get returns the newest of R"
-                    + " replies; linearizable: puts also follow real-time order, which takes a second round trip and"
-                    + " nodes with --linearizable-puts (default: ${DEFAULT-VALUE}).")
+                    + " replies; linearizable: as quorum, on nodes with --linearizable-puts, which demand"
+                    + " real-time order of all clients (default: ${DEFAULT-VALUE}).")
     private Consistency consistency;
 
     @Option(
@@ -337,16 +337,20 @@ public final class ConnectionOptions {
         return GrpcTransport.create(options.build());
     }
 
+    /** {@return a majority of N, the default of both quorums} */
+    public int majority() {
+        return ring.config().replicationFactor() / 2 + 1;
+    }
+
     /** {@return a client builder with majority quorums, without servers and transport} */
     QuorateClientBuilder client() {
         final RingConfig config = ring.config();
-        final int majority = config.replicationFactor() / 2 + 1;
         return (clientUrl == null ? QuorateClient.builder() : QuorateClient.builder(clientUrl))
                 .replicationFactor(config.replicationFactor())
                 .keyHash(config.hash())
                 .vnodesPerWeight(config.vnodesPerWeight())
-                .readQuorum(majority)
-                .writeQuorum(majority)
+                .readQuorum(majority())
+                .writeQuorum(majority())
                 .consistency(consistency)
                 .policy(policy())
                 .dialTimeout(dialTimeout);

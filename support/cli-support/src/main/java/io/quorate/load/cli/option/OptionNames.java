@@ -29,6 +29,8 @@ public final class OptionNames {
         word("use redis:// or valkey://", "leave out --tls");
         word("(?<=requires a password: )give one", "give its file with --redis-password-file");
         word("consistency=LINEARIZABLE", "--consistency=linearizable");
+        word("consistency=EVENTUAL", "--consistency=eventual");
+        word("writeOrder=CLOCK", "--write-order=clock");
         word("linearizablePuts(?=: )", "linearizable puts (--consistency of clients, --linearizable-puts of nodes)");
         word("use the gRPC transport", "use --transport grpc");
         word("hash(?=: client )", "--hash");
@@ -48,7 +50,7 @@ public final class OptionNames {
 
     /** {@return a constant as the command line spells it} */
     public static String value(final Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private static void word(final String pattern, final String option) {
