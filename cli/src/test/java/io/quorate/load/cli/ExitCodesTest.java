@@ -163,7 +163,7 @@ class ExitCodesTest {
             assertTrue(loaded.err().contains("20 of them already had a newer version"), loaded.err());
 
             load("load", "--target=" + nodes.target() + " --overwrite --dial-timeout=60s --out=" + temp.resolve("next"))
-                    .expect(ExitCode.CANNOT_CONNECT, "purge");
+                    .expect(ExitCode.CANNOT_CONNECT, "reset-clock");
         }
     }
 
