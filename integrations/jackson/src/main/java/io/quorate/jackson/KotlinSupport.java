@@ -45,7 +45,8 @@ final class KotlinSupport {
             throw new IllegalArgumentException(
                     "values of " + type.getName() + " cannot be read back in full without Jackson's Kotlin module: "
                             + String.join("; ", gaps.unreadable())
-                            + ". Add com.fasterxml.jackson.module:jackson-module-kotlin, in the version of your jackson-databind",
+                            + ". Add com.fasterxml.jackson.module:jackson-module-kotlin, in the version of your jackson-databind,"
+                            + " with its dependency kotlin-reflect",
                     e);
         }
     }

@@ -254,13 +254,12 @@ class JsonTest {
     }
 
     @Test
-    fun shouldWorkWithoutTheModuleWhenThatLacksKotlinReflect() {
+    fun shouldRefuseAClassWhenTheModuleLacksKotlinReflect() {
         val path = System.getProperty("java.class.path").split(File.pathSeparator).filter { "kotlin-reflect" !in it }
         URLClassLoader(path.map { File(it).toURI().toURL() }.toTypedArray(), ClassLoader.getPlatformClassLoader()).use { loader ->
             val of = loader.loadClass(JacksonCodec::class.java.name).getMethod("of", Class::class.java)
-            val codec = of.invoke(null, loader.loadClass(Flagged::class.java.name))
-            val read = of.returnType.getMethod("decode", ByteArray::class.java).invoke(codec, """{"name": "Zoë"}""".toByteArray())
-            assertEquals("${Flagged("Zoë")}", "$read")
+            val refusal = assertThrows<InvocationTargetException> { of.invoke(null, loader.loadClass(Flagged::class.java.name)) }.cause
+            assertTrue(refusal is IllegalArgumentException && "kotlin-reflect" in refusal.message.orEmpty(), "$refusal")
         }
     }
 
