@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.quorum.Consistency;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingFingerprint;
@@ -105,6 +106,7 @@ final class RingScriptsTest {
                 .seeds(SERVERS)
                 .readQuorum(1)
                 .writeQuorum(1)
+                .consistency(Consistency.EVENTUAL)
                 .transport(transport)
                 .env(env)
                 .connect();
