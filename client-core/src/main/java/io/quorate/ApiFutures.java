@@ -34,16 +34,7 @@ final class ApiFutures {
         return converted;
     }
 
-    /** The same for an operation whose result is only checked. */
-    static <T> CompletableFuture<@Nullable Void> checked(
-            final Supplier<CompletableFuture<T>> start, final Consumer<T> check) {
-        return ApiFutures.<T, @Nullable Void>converted(start, result -> {
-            check.accept(result);
-            return null;
-        });
-    }
-
     static <T> CompletableFuture<@Nullable Void> withoutResult(final Supplier<CompletableFuture<T>> start) {
-        return checked(start, result -> {});
+        return ApiFutures.<T, @Nullable Void>converted(start, result -> null);
     }
 }

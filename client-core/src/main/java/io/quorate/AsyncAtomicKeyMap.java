@@ -59,7 +59,7 @@ record AsyncAtomicKeyMap<V>(AtomicCalls calls, MapFormat<V> format) implements A
     public CompletableFuture<@Nullable Void> putAll(final Map<String, V> entries) {
         return started(() -> {
             final MapBatch<V> batch = new MapBatch<>(format, entries);
-            return checked(() -> calls.batches().putAll(batch.entries()), batch::checkWrites);
+            return withoutResult(() -> calls.batches().putAll(batch.entries()));
         });
     }
 
@@ -67,7 +67,7 @@ record AsyncAtomicKeyMap<V>(AtomicCalls calls, MapFormat<V> format) implements A
     public CompletableFuture<@Nullable Void> setAll(final Map<String, V> entries) {
         return started(() -> {
             final MapBatch<V> batch = new MapBatch<>(format, entries);
-            return checked(() -> calls.batches().setAll(batch.entries()), batch::checkWrites);
+            return withoutResult(() -> calls.batches().setAll(batch.entries()));
         });
     }
 
@@ -75,7 +75,7 @@ record AsyncAtomicKeyMap<V>(AtomicCalls calls, MapFormat<V> format) implements A
     public CompletableFuture<@Nullable Void> deleteAll(final Collection<String> names) {
         return started(() -> {
             final MapBatch<V> batch = new MapBatch<>(format, names);
-            return checked(() -> calls.batches().deleteAll(batch.entries()), batch::checkWrites);
+            return withoutResult(() -> calls.batches().deleteAll(batch.entries()));
         });
     }
 

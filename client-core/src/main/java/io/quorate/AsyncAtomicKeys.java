@@ -239,7 +239,7 @@ public final class AsyncAtomicKeys {
      * Like {@link AtomicKeys#setAll(Map)}.
      *
      * @param entries keys and their values
-     * @return one version or error per key, in the order given
+     * @return one version per key, in the order given; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      * @since 0.7.0
      */
     public CompletableFuture<Map<String, KeyResult<Version>>> setAll(final Map<String, String> entries) {
@@ -251,7 +251,7 @@ public final class AsyncAtomicKeys {
      *
      * @param entries keys and their values
      * @param ttl 1 ms to 100 years
-     * @return one version or error per key, in the order given
+     * @return one version per key, in the order given; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      * @since 0.7.0
      */
     public CompletableFuture<Map<String, KeyResult<Version>>> setAll(
@@ -264,7 +264,7 @@ public final class AsyncAtomicKeys {
      *
      * @param keys the keys
      * @param values one per key, in the same order
-     * @return one version or error per key, in the order given
+     * @return one version per key, in the order given; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      * @since 0.7.0
      */
     public CompletableFuture<List<KeyResult<Version>>> setAllBytes(final List<byte[]> keys, final List<byte[]> values) {
@@ -277,7 +277,7 @@ public final class AsyncAtomicKeys {
      * @param keys the keys
      * @param values one per key, in the same order
      * @param ttl 1 ms to 100 years
-     * @return one version or error per key, in the order given
+     * @return one version per key, in the order given; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      * @since 0.7.0
      */
     public CompletableFuture<List<KeyResult<Version>>> setAllBytes(
@@ -402,7 +402,7 @@ public final class AsyncAtomicKeys {
      * Like {@link AtomicKeys#deleteAll}.
      *
      * @param keys text, encoded as UTF-8; duplicates are deleted once
-     * @return for each key in the order given, whether it had a value, or its error
+     * @return for each key in the order given, whether it had a value; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      * @since 0.7.0
      */
     public CompletableFuture<Map<String, KeyResult<Boolean>>> deleteAll(final Collection<String> keys) {
@@ -413,7 +413,7 @@ public final class AsyncAtomicKeys {
      * Like {@link #deleteAll}, for bytes.
      *
      * @param keys the keys
-     * @return for each key in the order given, whether it had a value, or its error
+     * @return for each key in the order given, whether it had a value; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      * @since 0.7.0
      */
     public CompletableFuture<List<KeyResult<Boolean>>> deleteAllBytes(final List<byte[]> keys) {

@@ -42,8 +42,7 @@ record AsyncPlainKeyMap<V>(AsyncQuorateClient client, MapFormat<V> format) imple
     public CompletableFuture<@Nullable Void> putAll(final Map<String, V> entries) {
         return started(() -> {
             final MapBatch<V> batch = new MapBatch<>(format, entries);
-            return checked(
-                    () -> client.putAllBytes(batch.keys(), batch.values(), WITHOUT_PREVIOUS), batch::checkWrites);
+            return withoutResult(() -> client.futures().puts(batch.entries(), WITHOUT_PREVIOUS));
         });
     }
 
@@ -51,7 +50,7 @@ record AsyncPlainKeyMap<V>(AsyncQuorateClient client, MapFormat<V> format) imple
     public CompletableFuture<@Nullable Void> deleteAll(final Collection<String> names) {
         return started(() -> {
             final MapBatch<V> batch = new MapBatch<>(format, names);
-            return checked(() -> client.deleteAllBytes(batch.keys(), WITHOUT_PREVIOUS), batch::checkWrites);
+            return withoutResult(() -> client.futures().deletes(batch.entries(), WITHOUT_PREVIOUS));
         });
     }
 }

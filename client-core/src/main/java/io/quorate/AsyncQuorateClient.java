@@ -361,7 +361,7 @@ public final class AsyncQuorateClient {
      *
      * @param entries keys and values, encoded as UTF-8
      * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
-     * @return a future of one result or error per key, in the map's order; failed keys do not fail the future
+     * @return a future of one result per key, in the map's order; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      */
     public CompletableFuture<Map<String, KeyResult<PutResult>>> putAll(
             final Map<String, String> entries, final CallOptions options) {
@@ -372,7 +372,7 @@ public final class AsyncQuorateClient {
      * Like {@link #putAll(Map, CallOptions)}, with the default options.
      *
      * @param entries keys and their values
-     * @return one result or error per key, in the order given
+     * @return one result per key, in the order given; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      * @since 0.7.0
      */
     public CompletableFuture<Map<String, KeyResult<PutResult>>> putAll(final Map<String, String> entries) {
@@ -385,7 +385,7 @@ public final class AsyncQuorateClient {
      * @param keys bytes; if a key appears twice, either value may win
      * @param values one per key, in the same order
      * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
-     * @return a future of one result or error per key, in the order given; failed keys do not fail the future
+     * @return a future of one result per key, in the order given; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      */
     public CompletableFuture<List<KeyResult<PutResult>>> putAllBytes(
             final List<byte[]> keys, final List<byte[]> values, final CallOptions options) {
@@ -397,7 +397,7 @@ public final class AsyncQuorateClient {
      *
      * @param keys text, encoded as UTF-8; duplicates are deleted once
      * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
-     * @return a future of one result or error per key, in the order given; failed keys do not fail the future
+     * @return a future of one result per key, in the order given; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      */
     public CompletableFuture<Map<String, KeyResult<DeleteResult>>> deleteAll(
             final Collection<String> keys, final CallOptions options) {
@@ -408,7 +408,7 @@ public final class AsyncQuorateClient {
      * Like {@link #deleteAll(Collection, CallOptions)}, with the default options.
      *
      * @param keys the keys
-     * @return one result or error per key, in the order given
+     * @return one result per key, in the order given; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      * @since 0.7.0
      */
     public CompletableFuture<Map<String, KeyResult<DeleteResult>>> deleteAll(final Collection<String> keys) {
@@ -420,10 +420,14 @@ public final class AsyncQuorateClient {
      *
      * @param keys bytes
      * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
-     * @return a future of one result or error per key, in the order given; failed keys do not fail the future
+     * @return a future of one result per key, in the order given; fails with a {@link io.quorate.error.BatchFailedException} if any key fails
      */
     public CompletableFuture<List<KeyResult<DeleteResult>>> deleteAllBytes(
             final List<byte[]> keys, final CallOptions options) {
         return futures.deleteAll(keys, options);
+    }
+
+    FutureCalls futures() {
+        return futures;
     }
 }

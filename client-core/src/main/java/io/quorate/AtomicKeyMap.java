@@ -56,18 +56,18 @@ record AtomicKeyMap<V>(AtomicKeys keys, MapFormat<V> format) implements AtomicMa
     @Override
     public void putAll(final Map<String, V> entries) {
         final MapBatch<V> batch = new MapBatch<>(format, entries);
-        batch.checkWrites(keys.call("putAll", calls -> calls.batches().putAll(batch.entries())));
+        keys.call("putAll", calls -> calls.batches().putAll(batch.entries()));
     }
 
     @Override
     public void setAll(final Map<String, V> entries) {
         final MapBatch<V> batch = new MapBatch<>(format, entries);
-        batch.checkWrites(keys.call("setAll", calls -> calls.batches().setAll(batch.entries())));
+        keys.call("setAll", calls -> calls.batches().setAll(batch.entries()));
     }
 
     @Override
     public void deleteAll(final Collection<String> names) {
         final MapBatch<V> batch = new MapBatch<>(format, names);
-        batch.checkWrites(keys.call("deleteAll", calls -> calls.batches().deleteAll(batch.entries())));
+        keys.call("deleteAll", calls -> calls.batches().deleteAll(batch.entries()));
     }
 }

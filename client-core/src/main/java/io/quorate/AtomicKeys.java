@@ -275,11 +275,12 @@ public final class AtomicKeys {
 
     /**
      * Writes many keys by {@link #set(String, String)}, a bounded number at a time. It is no transaction: each key succeeds or fails on its
-     * own, in any order. A failed key does not make it throw. Each key gets the whole request timeout, unless this view has
+     * own, in any order. Each key gets the whole request timeout, unless this view has
      * {@linkplain CallOptions#withTimeout one for the call}.
      *
      * @param entries keys and their values
-     * @return one version or error per key, in the order given
+     * @return one version per key, in the order given
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      * @since 0.7.0
      */
     public Map<String, KeyResult<Version>> setAll(final Map<String, String> entries) {
@@ -291,7 +292,8 @@ public final class AtomicKeys {
      *
      * @param entries keys and their values
      * @param ttl 1 ms to 100 years
-     * @return one version or error per key, in the order given
+     * @return one version per key, in the order given
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      * @since 0.7.0
      */
     public Map<String, KeyResult<Version>> setAll(final Map<String, String> entries, final Duration ttl) {
@@ -303,7 +305,8 @@ public final class AtomicKeys {
      *
      * @param keys the keys
      * @param values one per key, in the same order
-     * @return one version or error per key, in the order given
+     * @return one version per key, in the order given
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      * @since 0.7.0
      */
     public List<KeyResult<Version>> setAllBytes(final List<byte[]> keys, final List<byte[]> values) {
@@ -316,7 +319,8 @@ public final class AtomicKeys {
      * @param keys the keys
      * @param values one per key, in the same order
      * @param ttl 1 ms to 100 years
-     * @return one version or error per key, in the order given
+     * @return one version per key, in the order given
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      * @since 0.7.0
      */
     public List<KeyResult<Version>> setAllBytes(
@@ -445,7 +449,8 @@ public final class AtomicKeys {
      * Deletes many keys, in the way that {@link #setAll(Map)} writes them. It keeps no previous values.
      *
      * @param keys text, encoded as UTF-8; duplicates are deleted once
-     * @return for each key in the order given, whether it had a value, or its error
+     * @return for each key in the order given, whether it had a value
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      * @since 0.7.0
      */
     public Map<String, KeyResult<Boolean>> deleteAll(final Collection<String> keys) {
@@ -456,7 +461,8 @@ public final class AtomicKeys {
      * Like {@link #deleteAll}, for bytes.
      *
      * @param keys the keys
-     * @return for each key in the order given, whether it had a value, or its error
+     * @return for each key in the order given, whether it had a value
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      * @since 0.7.0
      */
     public List<KeyResult<Boolean>> deleteAllBytes(final List<byte[]> keys) {

@@ -1,5 +1,7 @@
 package io.quorate;
 
+import java.nio.charset.StandardCharsets;
+import io.quorate.error.BatchFailedException;
 import io.quorate.call.internal.BatchEntries;
 import io.quorate.call.internal.Values;
 import io.quorate.error.QuorateException;
@@ -14,7 +16,7 @@ import java.util.List;
  *
  * @param <T> the result of one key
  */
-final class ByteEntries<T> implements BatchEntries<T, List<KeyResult<T>>> {
+class ByteEntries<T> implements BatchEntries<T, List<KeyResult<T>>> {
 
     private final List<byte[]> keys;
     private final List<byte[]> values;
@@ -96,5 +98,21 @@ final class ByteEntries<T> implements BatchEntries<T, List<KeyResult<T>>> {
     @Override
     public List<KeyResult<T>> result() {
         return Collections.unmodifiableList(results);
+    }
+
+    @Override
+    public void checkWrites() {
+        for (int i = 0; i < results.size(); i++) {
+            if (!results.get(i).isOk()) {
+                throw failureOfWrites();
+            }
+        }
+    }
+
+    BatchFailedException failureOfWrites() {
+        return BatchFailures.ofWrites(
+                "keys",
+                keys.stream().map(key -> new String(key, StandardCharsets.UTF_8)).toList(),
+                results);
     }
 }

@@ -117,7 +117,7 @@ record FutureCalls(Calls calls, boolean isBlocking) {
         return deletes(TextEntries.of(keys), options);
     }
 
-    private <R> CallFuture<R> puts(final BatchEntries<PutResult, R> entries, final CallOptions options) {
+    <R> CallFuture<R> puts(final BatchEntries<PutResult, R> entries, final CallOptions options) {
         return batch(
                 OperationKind.PUT,
                 options.wantPrevious() ? PreviousValues.ofPuts(entries) : entries,
@@ -125,7 +125,7 @@ record FutureCalls(Calls calls, boolean isBlocking) {
                 options);
     }
 
-    private <R> CallFuture<R> deletes(final BatchEntries<DeleteResult, R> entries, final CallOptions options) {
+    <R> CallFuture<R> deletes(final BatchEntries<DeleteResult, R> entries, final CallOptions options) {
         return batch(
                 OperationKind.DELETE,
                 options.wantPrevious() ? PreviousValues.ofDeletes(entries) : entries,

@@ -48,12 +48,13 @@ final class MapBatch<V> {
         return keys;
     }
 
-    List<byte[]> values() {
-        return values;
-    }
-
     <T> ByteEntries<T> entries() {
-        return new ByteEntries<>(keys, values);
+        return new ByteEntries<T>(keys, values) {
+            @Override
+            BatchFailedException failureOfWrites() {
+                return BatchFailures.ofWrites(what(), names, result());
+            }
+        };
     }
 
     Map<String, V> plainValues(final List<KeyResult<GetResult>> results) {
@@ -66,7 +67,9 @@ final class MapBatch<V> {
 
     private <T> Map<String, V> decode(
             final List<KeyResult<T>> results, final BiFunction<String, T, Optional<V>> decoder) {
-        check(results, Outcome.NOT_APPLIED);
+        if (!results.stream().allMatch(KeyResult::isOk)) {
+            throw BatchFailures.ofReads(what(), names, results);
+        }
         final Map<String, V> found = new LinkedHashMap<>();
         for (int i = 0; i < names.size(); i++) {
             final String name = names.get(i);
@@ -75,32 +78,7 @@ final class MapBatch<V> {
         return Collections.unmodifiableMap(found);
     }
 
-    void checkWrites(final List<? extends KeyResult<?>> results) {
-        check(results, results.stream().allMatch(MapBatch::isNotApplied) ? Outcome.NOT_APPLIED : Outcome.INDETERMINATE);
-    }
-
-    private static boolean isNotApplied(final KeyResult<?> result) {
-        final QuorateException error = result.error();
-        return error != null && error.outcome() == Outcome.NOT_APPLIED;
-    }
-
-    private void check(final List<? extends KeyResult<?>> results, final Outcome outcome) {
-        final Map<String, QuorateException> failures = new LinkedHashMap<>();
-        for (int i = 0; i < names.size(); i++) {
-            final QuorateException error = results.get(i).error();
-            if (error != null) {
-                failures.put(names.get(i), error);
-            }
-        }
-        if (!failures.isEmpty()) {
-            final QuorateException first = failures.values().iterator().next();
-            final boolean isRetryable =
-                    outcome == Outcome.NOT_APPLIED && failures.values().stream().allMatch(QuorateException::retryable);
-            throw new BatchFailedException(
-                    failures.size() + " of " + names.size() + " keys of map " + format.name()
-                            + " have failed, see failures(); the first: " + first.getMessage(),
-                    failures,
-                    new ErrorDetails(outcome, null, isRetryable, List.of(), first));
-        }
+    private String what() {
+        return "keys of map " + format.name();
     }
 }

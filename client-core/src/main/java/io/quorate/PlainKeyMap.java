@@ -39,12 +39,12 @@ record PlainKeyMap<V>(QuorateClient client, MapFormat<V> format) implements Quor
     @Override
     public void putAll(final Map<String, V> entries) {
         final MapBatch<V> batch = new MapBatch<>(format, entries);
-        batch.checkWrites(client.putAllBytes(batch.keys(), batch.values(), WITHOUT_PREVIOUS));
+        client.awaitBatch("putAll", futures -> futures.puts(batch.entries(), WITHOUT_PREVIOUS));
     }
 
     @Override
     public void deleteAll(final Collection<String> names) {
         final MapBatch<V> batch = new MapBatch<>(format, names);
-        batch.checkWrites(client.deleteAllBytes(batch.keys(), WITHOUT_PREVIOUS));
+        client.awaitBatch("deleteAll", futures -> futures.deletes(batch.entries(), WITHOUT_PREVIOUS));
     }
 }

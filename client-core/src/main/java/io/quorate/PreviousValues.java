@@ -100,6 +100,11 @@ final class PreviousValues<T, R> implements BatchEntries<T, R> {
         return entries.result();
     }
 
+    @Override
+    public void checkWrites() {
+        entries.checkWrites();
+    }
+
     private void restore(final List<Kept<T>> segment) {
         segment.forEach(kept -> entries.succeeded(kept.index(), kept.result()));
     }

@@ -1,5 +1,7 @@
 package io.quorate;
 
+import io.quorate.call.internal.CallFuture;
+import java.util.function.Function;
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.ClientAccess;
@@ -670,11 +672,12 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Writes many keys, a bounded number at a time. Not atomic: each write succeeds or fails on its own, in any order. An interrupt makes it
-     * return at once: unfinished keys fail, and the thread stays interrupted.
+     * Writes many keys, a bounded number at a time. Not atomic: each write succeeds or fails on its own, in any order. An interrupt
+     * ends it at once: unfinished keys fail, and the thread stays interrupted.
      *
      * @param entries keys and values, encoded as UTF-8; if one is null, the call throws and writes nothing
-     * @return one result or error per key, in the map's order; failed keys do not make it throw
+     * @return one result per key, in the map's order
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      */
     public Map<String, KeyResult<PutResult>> putAll(final Map<String, String> entries) {
         return putAll(entries, CallOptions.DEFAULT);
@@ -685,7 +688,8 @@ public final class QuorateClient implements AutoCloseable {
      *
      * @param entries keys and values, encoded as UTF-8; if one is null, the call throws and writes nothing
      * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
-     * @return one result or error per key, in the map's order; failed keys do not make it throw
+     * @return one result per key, in the map's order
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      */
     public Map<String, KeyResult<PutResult>> putAll(final Map<String, String> entries, final CallOptions options) {
         blocking.check("putAll");
@@ -698,7 +702,8 @@ public final class QuorateClient implements AutoCloseable {
      * @param keys bytes; if a key appears twice, either value may win
      * @param values one per key, in the same order
      * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
-     * @return one result or error per key, in the order given; failed keys do not make it throw
+     * @return one result per key, in the order given
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      */
     public List<KeyResult<PutResult>> putAllBytes(
             final List<byte[]> keys, final List<byte[]> values, final CallOptions options) {
@@ -710,7 +715,8 @@ public final class QuorateClient implements AutoCloseable {
      * Deletes many keys, in the way that {@link #putAll(Map)} writes them.
      *
      * @param keys text, encoded as UTF-8; duplicates are deleted once
-     * @return one result or error per key, in the order given; failed keys do not make it throw
+     * @return one result per key, in the order given
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      */
     public Map<String, KeyResult<DeleteResult>> deleteAll(final Collection<String> keys) {
         return deleteAll(keys, CallOptions.DEFAULT);
@@ -721,7 +727,8 @@ public final class QuorateClient implements AutoCloseable {
      *
      * @param keys text, encoded as UTF-8; duplicates are deleted once
      * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
-     * @return one result or error per key, in the order given; failed keys do not make it throw
+     * @return one result per key, in the order given
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      */
     public Map<String, KeyResult<DeleteResult>> deleteAll(final Collection<String> keys, final CallOptions options) {
         blocking.check("deleteAll");
@@ -733,11 +740,18 @@ public final class QuorateClient implements AutoCloseable {
      *
      * @param keys bytes
      * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
-     * @return one result or error per key, in the order given; failed keys do not make it throw
+     * @return one result per key, in the order given
+     * @throws io.quorate.error.BatchFailedException if any key fails; it has every key's result
      */
     public List<KeyResult<DeleteResult>> deleteAllBytes(final List<byte[]> keys, final CallOptions options) {
         blocking.check("deleteAllBytes");
         return blocking.await(futures.deleteAll(keys, options), futures.timeoutNs(options), "deleteAllBytes");
+    }
+
+    /** For the writes of a map, whose entries name their own keys in an error. */
+    <R> void awaitBatch(final String what, final Function<FutureCalls, CallFuture<R>> start) {
+        blocking.check(what);
+        blocking.await(start.apply(futures), calls.requestTimeoutNs(), what);
     }
 
     /**
@@ -748,6 +762,12 @@ public final class QuorateClient implements AutoCloseable {
      */
     public Explanation explain(final String key) {
         return explain(calls.encode("key", key));
+    }
+
+    /** For the writes of a map, whose entries name their own keys in an error. */
+    <R> void awaitBatch(final String what, final Function<FutureCalls, CallFuture<R>> start) {
+        blocking.check(what);
+        blocking.await(start.apply(futures), calls.requestTimeoutNs(), what);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate;
 
+import java.util.List;
 import io.quorate.call.internal.BatchEntries;
 import io.quorate.call.internal.Values;
 import io.quorate.error.QuorateException;
@@ -100,5 +101,14 @@ final class TextEntries<T> implements BatchEntries<T, Map<String, KeyResult<T>>>
     @SuppressWarnings("unchecked") // every value has been replaced
     public Map<String, KeyResult<T>> result() {
         return (Map<String, KeyResult<T>>) (Map<String, ?>) Collections.unmodifiableMap(map);
+    }
+
+    @Override
+    public void checkWrites() {
+        for (final Map.Entry<String, Object> entry : entries) {
+            if (!((KeyResult<?>) entry.getValue()).isOk()) {
+                throw BatchFailures.ofWrites("keys", List.copyOf(map.keySet()), List.copyOf(result().values()));
+            }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate;
 
+import io.quorate.error.BatchFailedException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -100,8 +101,38 @@ class BatchTest {
         assertSame(full, results.get("bad").error());
         assertSame(full, assertThrows(OverloadedException.class, results.get("bad")::orElseThrow));
         assertInstanceOf(ValidationException.class, results.get("\ud800").error());
-        final Map<String, KeyResult<PutResult>> puts = client.putAll(Map.of("k", "\udc00"));
-        assertInstanceOf(ValidationException.class, puts.get("k").error());
+    }
+
+    @Test
+    void shouldThrowWithEveryResultWhenAWriteFails() {
+        engine.answer = begun -> FakeEngine.absent();
+
+        final BatchFailedException some =
+                assertThrows(BatchFailedException.class, () -> client.putAll(Map.of("bad", "\udc00", "good", "v")));
+
+        assertEquals(List.of("bad"), List.copyOf(some.failures().keySet()));
+        assertInstanceOf(ValidationException.class, some.getCause());
+        assertTrue(KeyResult.mapOf(some, PutResult.class).get("good").isOk());
+        assertEquals(Outcome.INDETERMINATE, some.outcome());
+        assertFalse(some.retryable());
+    }
+
+    @Test
+    void shouldKeepAResultPerIndexWhenKeysOfBytesDecodeAlike() {
+        engine.answer = begun -> FakeEngine.failed(new OverloadedException("full", ErrorDetails.TRANSIENT));
+        final List<byte[]> keys = List.of(new byte[] {-1}, new byte[] {-2});
+
+        final BatchFailedException all =
+                assertThrows(BatchFailedException.class, () -> client.deleteAllBytes(keys, CallOptions.DEFAULT));
+
+        assertEquals(2, KeyResult.listOf(all, DeleteResult.class).size());
+        assertEquals(Outcome.NOT_APPLIED, all.outcome());
+        assertTrue(all.retryable());
+    }
+
+    private static Map<String, KeyResult<PutResult>> resultsOfFailed(final CompletableFuture<?> batch) {
+        final Throwable error = assertThrows(CompletionException.class, batch::join).getCause();
+        return KeyResult.mapOf(assertInstanceOf(BatchFailedException.class, error), PutResult.class);
     }
 
     @Test
@@ -155,7 +186,7 @@ class BatchTest {
         for (int i = 0; i < ClientFixture.CONCURRENCY; i++) {
             engine.next().decide(FakeEngine.absent());
         }
-        final Map<String, KeyResult<PutResult>> results = future.join();
+        final Map<String, KeyResult<PutResult>> results = resultsOfFailed(future);
         assertTrue(results.get("key3").isOk());
         final QuorumNotMetException late = assertInstanceOf(
                 QuorumNotMetException.class, results.get("key5").error());
@@ -195,11 +226,11 @@ class BatchTest {
     }
 
     @Test
-    void shouldReturnWhatItHasWhenInterrupted() throws Exception {
+    void shouldThrowWhatItHasWhenInterrupted() throws Exception {
         final CompletableFuture<Map<String, KeyResult<PutResult>>> returned = new CompletableFuture<>();
         final AtomicBoolean interrupted = new AtomicBoolean();
         final Thread caller = new Thread(() -> {
-            returned.complete(client.putAll(entries(10)));
+            returned.complete(KeyResult.mapOf(assertThrows(BatchFailedException.class, () -> client.putAll(entries(10))), PutResult.class));
             interrupted.set(Thread.currentThread().isInterrupted());
         });
         caller.start();

@@ -122,10 +122,7 @@ public final class Load {
             for (int i = from; i < to; i++) {
                 all.add(keys.copy(i));
             }
-            for (final KeyResult<PutResult> result :
-                    client.putAllBytes(all, Collections.nCopies(all.size(), value), CallOptions.DEFAULT)) {
-                result.orElseThrow();
-            }
+            client.putAllBytes(all, Collections.nCopies(all.size(), value), CallOptions.DEFAULT);
         }
     }
 

@@ -436,6 +436,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
                 return;
             }
             whole = entries.result();
+            if (!onlyReads()) {
+                entries.checkWrites();
+            }
         } catch (final Throwable fault) {
             fail(fault);
             return;

@@ -1,5 +1,6 @@
 package io.quorate.near;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.AsyncAtomicKeys;
 import io.quorate.AsyncAtomicMap;
 import io.quorate.AsyncQuorateClient;
@@ -100,12 +101,17 @@ record BatchMethod(String owner, Function<QuorateClient, Object> view, Method me
         entries.forEach((key, value) -> given.put(isOfMap() ? key : PREFIX + key, value));
         try {
             final Object returned = method.invoke(view.apply(client), argumentsOf(given));
-            return resultOf(
+            final Result result = resultOf(
                     List.copyOf(entries.keySet()),
                     returned instanceof CompletableFuture<?> future ? future.join() : returned);
+            assertTrue(reads() || result.failures().isEmpty(), "a failed write must throw");
+            return result;
         } catch (final ReflectiveOperationException | CompletionException e) {
             if (isOfMap() && e.getCause() instanceof BatchFailedException failed) {
                 return new Result(Map.of(), failed.failures());
+            }
+            if (!reads() && e.getCause() instanceof BatchFailedException failed) {
+                return resultOf(List.copyOf(entries.keySet()), KeyResult.listOf(failed, Object.class));
             }
             throw new IllegalStateException(toString(), e);
         }

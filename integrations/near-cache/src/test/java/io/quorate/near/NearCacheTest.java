@@ -339,9 +339,7 @@ class NearCacheTest {
                 own,
                 List.of(
                         unanswered(Kind.PLAIN, () -> own.put(KEY, "1", hasty)),
-                        unanswered(Kind.PLAIN, () -> own.putAll(Map.of(KEY, "2", "p/other", "2"), hasty)
-                                .values()
-                                .forEach(KeyResult::orElseThrow)),
+                        unanswered(Kind.PLAIN, () -> own.putAll(Map.of(KEY, "2", "p/other", "2"), hasty)),
                         unanswered(Kind.PLAIN, () -> own.delete(KEY, hasty))));
         final QuorateClient other = withoutFeed();
         assertSeesEach(

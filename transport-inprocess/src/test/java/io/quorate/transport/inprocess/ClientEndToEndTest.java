@@ -1,5 +1,6 @@
 package io.quorate.transport.inprocess;
 
+import io.quorate.error.BatchFailedException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -120,7 +121,7 @@ class ClientEndToEndTest {
 
     @Test
     void shouldAnswerPerKeyOfABatch() {
-        final Map<String, KeyResult<PutResult>> puts = client.putAll(Map.of("a", "1", "b", "2", "[", "3"));
+        final Map<String, KeyResult<PutResult>> puts = KeyResult.mapOf(assertThrows(BatchFailedException.class, () -> client.putAll(Map.of("a", "1", "b", "2", "[", "3"))), PutResult.class);
         assertTrue(puts.get("a").isOk());
         assertTrue(puts.get("b").isOk());
         assertInstanceOf(ValidationException.class, puts.get("[").error());

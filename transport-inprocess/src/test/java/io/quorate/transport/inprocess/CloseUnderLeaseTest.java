@@ -1,5 +1,6 @@
 package io.quorate.transport.inprocess;
 
+import io.quorate.error.BatchFailedException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -111,9 +112,7 @@ final class CloseUnderLeaseTest {
         client.close(Duration.ofMillis(100));
 
         assertThrows(ClientClosedException.class, () -> client.put("a", "1"));
-        assertThrows(
-                ClientClosedException.class,
-                () -> client.putAll(Map.of("a", "1")).get("a").orElseThrow());
+        assertInstanceOf(ClientClosedException.class, assertThrows(BatchFailedException.class, () -> client.putAll(Map.of("a", "1"))).getCause());
         first.get();
         assertFalse(job.isDone() || isFree("job"));
     }

@@ -1,5 +1,8 @@
 package io.quorate.load.cli.data;
 
+import java.util.concurrent.CompletionException;
+import io.quorate.error.BatchFailedException;
+import io.quorate.KeyResult;
 import io.quorate.AsyncAtomicKeys;
 import io.quorate.CallOptions;
 import io.quorate.GetResult;
@@ -65,7 +68,15 @@ final class Importer {
                 .putAllBytes(
                         items.stream().map(Item::key).toList(),
                         items.stream().map(Item::value).toList(),
-                        options));
+                        options)
+                .exceptionallyCompose(Importer::resultsOf));
+    }
+
+    /** Each line is retried or reported by its own error. */
+    private static CompletableFuture<List<KeyResult<PutResult>>> resultsOf(final Throwable error) {
+        return (error instanceof CompletionException ? error.getCause() : error) instanceof BatchFailedException failed
+                ? CompletableFuture.completedFuture(KeyResult.listOf(failed, PutResult.class))
+                : CompletableFuture.failedFuture(error);
     }
 
     void add(final Item item, final long line) {
