@@ -520,7 +520,8 @@ public final class AsyncAtomicKeys {
      * @param wait 0 to 24 hours
      * @param work runs at most once. It must not block, unless the {@linkplain #with options} have an executor for it. If that refuses it, the
      *     future fails
-     * @return the result of the work, or its failure, or a {@link io.quorate.error.LeaseNotAcquiredException}
+     * @return the result of the work, or its failure, or a {@link io.quorate.error.LeaseNotAcquiredException}, or a
+     *     {@link io.quorate.error.LeaseLostException}
      * @since 0.7.0
      */
     public <T extends @Nullable Object> CompletableFuture<T> withLease(

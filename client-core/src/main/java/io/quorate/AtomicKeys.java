@@ -577,6 +577,8 @@ public final class AtomicKeys {
      * @return what the work has returned
      * @throws E if the work throws it
      * @throws io.quorate.error.LeaseNotAcquiredException if others have held the lease for the whole wait; the work has not run
+     * @throws io.quorate.error.LeaseLostException if the work has returned, but the lease may have been lost before that. Not if
+     *     {@link Lease#isHeld()} has told the work so, or if only the release fails
      * @since 0.7.0
      */
     public <T extends @Nullable Object, E extends Exception> T withLease(

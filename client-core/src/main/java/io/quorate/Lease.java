@@ -1,5 +1,6 @@
 package io.quorate;
 
+import io.quorate.error.LeaseLostException;
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.Faults;
 import io.quorate.call.internal.ManagedFuture;
@@ -42,6 +43,12 @@ public final class Lease implements AutoCloseable {
     /** Users never get this future, so none of their code depends on it. */
     private final ManagedFuture<Lease> released;
 
+    /** Whether {@link #isHeld} has returned false. */
+    private volatile boolean hasShownLoss;
+
+    /** Why it may have been lost before its release began, unknown to its user; otherwise null. */
+    private volatile @Nullable String unseenLoss;
+
     /** Null until somebody asks. Guarded by {@link #isClosed}, since users may lock the lease itself. */
     private @Nullable LossFutures loss;
 
@@ -72,7 +79,11 @@ public final class Lease implements AutoCloseable {
     /** {@return whether the lease was held a moment ago; once false, it stays false} */
     public boolean isHeld() {
         holder.noteUse();
-        return holder.isHeld();
+        final boolean isHeld = holder.isHeld();
+        if (!isHeld) {
+            hasShownLoss = true;
+        }
+        return isHeld;
     }
 
     /**
@@ -155,6 +166,10 @@ public final class Lease implements AutoCloseable {
 
     /** Begins the release. Returns false if it had begun. */
     boolean release() {
+        if (!isClosed.get()) {
+            // Judged now: what happens during the release cannot have touched the work.
+            unseenLoss = hasShownLoss ? null : holder.whyNotExclusive();
+        }
         final boolean isFirst = isClosed.compareAndSet(false, true);
         if (isFirst) {
             holder.release(error -> {
@@ -166,6 +181,18 @@ public final class Lease implements AutoCloseable {
             });
         }
         return isFirst;
+    }
+
+    /** What work that has returned a result must fail with, or null. Only after {@link #release}. */
+    @Nullable
+    LeaseLostException lossDuringWork(final @Nullable Object result) {
+        final String reason = unseenLoss;
+        return reason == null
+                ? null
+                : new LeaseLostException(
+                        "lease " + this + " may have been lost during the work, since " + reason
+                                + ". The work has run, perhaps beside another holder's: check its effects, and see result()",
+                        result);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate;
 
+import io.quorate.error.LeaseLostException;
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.DeliveryFuture;
 import io.quorate.call.internal.ManagedFuture;
@@ -112,12 +113,18 @@ final class LeaseRequest {
         final Lease lease = await(blocking).orElseThrow(this::notAcquired);
         open.enter();
         open.beginOnThread();
+        final T result;
         try (lease) {
-            return work.run(lease);
+            result = work.run(lease);
         } finally {
             open.endOnThread();
             open.leave();
         }
+        final LeaseLostException loss = lease.lossDuringWork(result);
+        if (loss != null) {
+            throw loss;
+        }
+        return result;
     }
 
     <T> CompletableFuture<T> run(final Function<Lease, ? extends CompletionStage<T>> work) {

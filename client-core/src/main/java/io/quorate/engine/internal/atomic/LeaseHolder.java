@@ -31,6 +31,9 @@ public final class LeaseHolder {
     /** Timers stand still while the machine is suspended, so the wall clock is checked this often. */
     private static final long LONGEST_TIMER_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final String LAPSED = "it could not be renewed within its TTL";
+    private static final String CHANGED = "its key has expired, or was changed by somebody else";
+
     private final LeaseCalls calls;
     private final Env env;
     private final byte[] key;
@@ -46,6 +49,7 @@ public final class LeaseHolder {
     /** Guarded by this. */
     private boolean hasLapsed;
 
+    private volatile boolean wasChanged;
     private volatile boolean isOver;
     private volatile boolean isUsed;
     private volatile boolean awaitsUse;
@@ -126,6 +130,14 @@ public final class LeaseHolder {
     public synchronized boolean isHeld() {
         hasLapsed |= leftNs() <= 0;
         return !isOver && !hasLapsed;
+    }
+
+    /** Why a rival may have held the lease by now, or null. A closed client is no reason, since the key stays for its TTL. */
+    public synchronized @Nullable String whyNotExclusive() {
+        if (wasChanged) {
+            return CHANGED;
+        }
+        return hasLapsed || leftNs() <= 0 ? LAPSED : null;
     }
 
     /** The listener gets the reason; never if the lease is released first. */
@@ -219,7 +231,7 @@ public final class LeaseHolder {
             lose(
                     isSuspended()
                             ? "every stage that should receive it was skipped"
-                            : "it could not be renewed within its TTL");
+                            : LAPSED);
         } else if (isSuspended()) {
             checkAfter(ttlNs / RETRY_SHARE);
         } else if (dueInNs > 0) {
@@ -244,7 +256,8 @@ public final class LeaseHolder {
             extend(asked);
             check();
         } else {
-            lose("its key has expired, or was changed by somebody else");
+            wasChanged = true;
+            lose(CHANGED);
         }
     }
 
