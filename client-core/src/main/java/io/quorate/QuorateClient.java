@@ -819,6 +819,7 @@ public final class QuorateClient implements AutoCloseable {
      * Closes the client: refuses new operations, waits for those in flight, fails the rest with {@link io.quorate.error.ClientClosedException},
      * and closes the transport unless {@link QuorateClientBuilder#closeTransport} says otherwise. Idempotent.
      * A batch is in flight up to its last key. Waits for leases fail at once, and leave their queues within the drain. Leases from {@code acquire} are not released.
+     * Rate limiters give back their unused permits in what is left of the drain.
      *
      * <p>It first waits for work under {@code withLease}, unless this thread is running that work. Meanwhile it refuses only new leases.
      * Of several closes, the earliest deadline ends that wait.

@@ -14,7 +14,7 @@ import io.quorate.call.internal.BlockingCalls;
  * first call, so twice the limit can pass around its end.
  *
  * <p><b>Cost.</b> Once a client knows that a window is used up, it refuses at once, and checks that every few seconds. For a busy key it takes permits ahead, in blocks.
- * What it does not use is lost, so a window may refuse early: without failures, no call that fits into 88% of the limit.
+ * It gives back the rest when it closes. Until then others cannot use them, so a window may refuse early: without failures, no call that fits into 88% of the limit.
  *
  * <p><b>Threads.</b> Immutable and thread-safe. Calls block like those of {@link AtomicKeys}. Limiters of one client with the same settings share
  * what they know.

@@ -658,6 +658,10 @@ public final class QuorumEngine implements Engine {
         watches.close();
         atomic.endWaits();
         awaitWhile(this::isBusy, deadlineNs);
+        if (deadlineNs - env.nowNs() > 0) {
+            // After the calls in flight, since those may still bring blocks.
+            awaitWhile(atomic.returnPermits(LAST_CALLS_NS)::advance, deadlineNs);
+        }
         windows.close();
         batches.close();
         // Wakes the callers that still wait for the start.

@@ -55,6 +55,20 @@ final class RateLimiterTest {
     }
 
     @Test
+    void shouldCountOnlyUsedPermitsWhenTheClientHasClosed() {
+        final List<String> keys = List.of("ada", "long".repeat(30));
+        try (QuorateClient leaving = connect()) {
+            final RateLimiter quota = leaving.atomic().rateLimiter("quota", 10_000, HOUR);
+            for (final String key : keys) {
+                IntStream.range(0, 300).forEach(call -> quota.tryAcquire(key));
+                assertTrue(client.atomic().get("quota/3600000ms/" + key).number() > 300);
+            }
+        }
+
+        keys.forEach(key -> assertEquals(300, client.atomic().get("quota/3600000ms/" + key).number()));
+    }
+
+    @Test
     void shouldTakeAllOrNothingWhenACallNeedsSeveralPermits() {
         assertEquals(3, limiter.tryAcquire("ada", 7).remaining());
 

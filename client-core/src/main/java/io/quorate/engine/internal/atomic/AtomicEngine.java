@@ -165,6 +165,18 @@ public final class AtomicEngine {
                 running.get() || handler.isUrgent() ? null : AtomicErrors.closed());
     }
 
+    /** Takes the blocks of all rate limiters, to give them back. {@code timeoutNs} is for each key. */
+    public PermitReturns returnPermits(final long timeoutNs) {
+        final Limiters made = limiters.get();
+        return new PermitReturns(this, made == null ? null : made.allowances(), gate.maxOperations(), timeoutNs);
+    }
+
+    /** Starts an operation of the close itself. */
+    void beginWhileClosing(
+            final byte[] key, final Change change, final long timeoutNs, final AtomicCall.Handler handler) {
+        begin(key, null, change, timeoutNs, handler, null);
+    }
+
     /** Prepares a wait for a lease. Throws if the policy refuses the name, or the holder's value. */
     public LeaseWaiter newWaiter(final byte[] key, final LeaseWaiter.Request request) {
         final UUID id = new UUID(stamps.clock().writerId(), env.random());

@@ -48,6 +48,9 @@ public final class Allowance {
     private long used;
     private long usedBefore;
 
+    /** The window's atomic key. Kept only for a block, since a flood of long keys would fill the heap. */
+    private byte @Nullable [] counterKey;
+
     /** The one request at a time that may take a block. */
     private @Nullable PermitRequest refill;
 
@@ -101,7 +104,7 @@ public final class Allowance {
         return nowNs - earliestEndNs < TimeUnit.MILLISECONDS.toNanos(limit.windowMs()) ? used : 0;
     }
 
-    public synchronized PermitDecision onVerdict(final PermitRequest request, final Verdict verdict) {
+    public synchronized PermitDecision onVerdict(final byte[] atomicKey, final PermitRequest request, final Verdict verdict) {
         endRefill(request);
         final long nowNs = env.nowNs();
         final Entry counter = Objects.requireNonNull(verdict.after());
@@ -127,6 +130,7 @@ public final class Allowance {
         final long spent = taken > 0 ? request.permits() : 0;
         left = Math.min(left, rest);
         block += request.creditIn(verdict.before()) + taken - spent;
+        counterKey = block > 0 ? atomicKey : null;
         if (spent > 0) {
             spend(spent);
         }
@@ -137,6 +141,15 @@ public final class Allowance {
     private void spend(final long permits) {
         used += permits;
         sustained.add(permits);
+    }
+
+    /** Gives up its block, so that no call and no second return can use it. Null if it has none, or the window is over. */
+    synchronized @Nullable PermitReturn takeBlock() {
+        final long unused = block;
+        block -= unused;
+        return unused == 0 || counterKey == null || env.nowNs() - latestEndNs >= 0
+                ? null
+                : new PermitReturn(counterKey, window, unused);
     }
 
     /** For the refusal that it has just given. */

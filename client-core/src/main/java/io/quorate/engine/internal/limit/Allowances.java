@@ -1,5 +1,7 @@
 package io.quorate.engine.internal.limit;
 
+import java.util.ArrayList;
+import java.util.List;
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.quorate.time.Env;
@@ -56,6 +58,19 @@ public final class Allowances {
                 held.forget();
             }
         }
+    }
+
+    /** Takes away all permits that are held ahead. */
+    public List<PermitReturn> takeBlocks() {
+        final List<PermitReturn> blocks = new ArrayList<>();
+        for (int slot = 0; slot < CAPACITY; slot++) {
+            final Allowance held = slots.get(slot);
+            final PermitReturn block = held == null ? null : held.takeBlock();
+            if (block != null) {
+                blocks.add(block);
+            }
+        }
+        return blocks;
     }
 
     private static String keptFormOf(final String key) {

@@ -3,7 +3,7 @@ package io.quorate.engine.internal.limit;
 /**
  * A rate limiter's settings, and the rule for the size of its blocks.
  *
- * <p>Permits of a block that its client does not use are lost. All blocks of a window together lose at most 2% of the limit, plus a twentieth of
+ * <p>Permits of a block that its client neither uses nor gives back at its close are lost. All blocks of a window together lose at most 2% of the limit, plus a twentieth of
  * what this window and the one before have admitted. That holds for any number of clients, since each goes by its own use. Without
  * {@link SustainedUse}, they also lose at most an eighth of that use, so a limiter with a lower limit finds the count nearly true.
  */

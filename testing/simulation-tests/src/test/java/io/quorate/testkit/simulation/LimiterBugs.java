@@ -43,6 +43,18 @@ final class LimiterBugs {
                     script(LimiterSimulationTest.class, "shouldLiftARefusalWhenItsWindowIsResetButNotInAnOutage"),
                     in("CheckQueue", "refusing.postponeCheck();", "")),
             bug(
+                    "BLOCK_RETURNED_TWICE",
+                    script(LimiterSimulationTest.class, "shouldReturnABlockOnceWhenItIsAskedTwice"),
+                    in("Allowance", "block -= unused;", "")),
+            bug(
+                    "BLOCK_RETURNED_TO_THE_NEXT_WINDOW",
+                    script(LimiterSimulationTest.class, "shouldReturnNothingWhenTheNextWindowHasBegunUnnoticed"),
+                    in("PermitReturn", "present.expiresAtMs() != window", "present.expiresAtMs() < window")),
+            bug(
+                    "BLOCK_RETURNED_AFTER_A_RESET",
+                    script(LimiterSimulationTest.class, "shouldReturnNothingWhenAnotherClientHasResetTheWindow"),
+                    in("PermitReturn", "present.expiresAtMs() != window", "present.expiresAtMs() - window > 30_000")),
+            bug(
                     "BRIEF_USE_COUNTS_AS_SUSTAINED",
                     script(LimiterSimulationTest.class, "shouldTakeLittleAheadWhenUseIsBriefOrSlow"),
                     in("SustainedUse", "calls < MIN_CALLS", "false")),

@@ -1,5 +1,7 @@
 package io.quorate.testkit.simulation;
 
+import java.util.Objects;
+import io.quorate.engine.internal.atomic.PermitReturns;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -37,6 +39,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(QuietLogs.class)
 final class LimiterSimulationTest {
     private static final int WINDOWS = 4;
+    private static final WindowLimit QUOTA = new WindowLimit("quota", 10_000, 60_000, true);
+    private static final int BLOCK_CALLS = 300;
 
     /** The permits that each window has allowed, by its expiry. */
     private final TreeMap<Long, Long> allowed = new TreeMap<>();
@@ -144,6 +148,59 @@ final class LimiterSimulationTest {
         callFor(crowd, limit, 310, 10);
 
         assertEquals(List.of(5L, 5L), List.copyOf(allowed.values()));
+    }
+
+    @Test
+    void shouldReturnABlockOnceWhenItIsAskedTwice() {
+        final Crowd crowd = withBlock();
+
+        returnPermits(crowd);
+        returnPermits(crowd);
+
+        assertEquals(BLOCK_CALLS, countIn(crowd));
+    }
+
+    @Test
+    void shouldReturnNothingWhenAnotherClientHasResetTheWindow() {
+        final Crowd crowd = withBlock();
+        crowd.await(crowd.call(1, Changes.DELETE, Crowd.TIMEOUT_NS));
+        call(crowd.clients.get(1), QUOTA, 500);
+        crowd.run(Crowd.SECOND_NS);
+
+        returnPermits(crowd);
+
+        assertEquals(500, countIn(crowd));
+    }
+
+    @Test
+    void shouldReturnNothingWhenTheNextWindowHasBegunUnnoticed() {
+        final Crowd crowd = withBlock();
+        // As in a suspended machine, the holder's timers do not see the window end.
+        crowd.cluster.moveAllClocks(100 * Crowd.SECOND_NS);
+        call(crowd.clients.get(1), QUOTA, 500);
+        crowd.run(Crowd.SECOND_NS);
+
+        returnPermits(crowd);
+
+        assertEquals(500, countIn(crowd));
+    }
+
+    /** Its first client holds permits ahead. */
+    private Crowd withBlock() {
+        final Crowd crowd = new Crowd(2, 1, 0);
+        callFor(crowd, QUOTA, BLOCK_CALLS, 10);
+        assertTrue(countIn(crowd) > BLOCK_CALLS);
+        return crowd;
+    }
+
+    private static void returnPermits(final Crowd crowd) {
+        final PermitReturns returns = crowd.engine(0).returnPermits(Crowd.TIMEOUT_NS);
+        crowd.await(() -> !returns.advance());
+    }
+
+    private static long countIn(final Crowd crowd) {
+        final Verdict read = crowd.await(crowd.call(1, Changes.GET, Crowd.TIMEOUT_NS));
+        return Changes.numberOf(Objects.requireNonNull(read.after()).value());
     }
 
     @Test
@@ -259,7 +316,7 @@ final class LimiterSimulationTest {
         engine.change(Crowd.KEY, null, request, Crowd.TIMEOUT_NS, new AtomicCall.Handler() {
             @Override
             public void onVerdict(final Verdict verdict) {
-                count(allowance.onVerdict(request, verdict), permits);
+                count(allowance.onVerdict(Crowd.KEY, request, verdict), permits);
             }
 
             @Override
