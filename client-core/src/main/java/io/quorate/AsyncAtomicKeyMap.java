@@ -1,6 +1,5 @@
 package io.quorate;
 
-import static io.quorate.ApiFutures.checked;
 import static io.quorate.ApiFutures.converted;
 import static io.quorate.ApiFutures.started;
 import static io.quorate.ApiFutures.withoutResult;

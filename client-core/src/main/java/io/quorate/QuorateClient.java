@@ -748,12 +748,6 @@ public final class QuorateClient implements AutoCloseable {
         return blocking.await(futures.deleteAll(keys, options), futures.timeoutNs(options), "deleteAllBytes");
     }
 
-    /** For the writes of a map, whose entries name their own keys in an error. */
-    <R> void awaitBatch(final String what, final Function<FutureCalls, CallFuture<R>> start) {
-        blocking.check(what);
-        blocking.await(start.apply(futures), calls.requestTimeoutNs(), what);
-    }
-
     /**
      * Shows which replicas hold a key, and their health. Local: sends no request.
      *
@@ -762,12 +756,6 @@ public final class QuorateClient implements AutoCloseable {
      */
     public Explanation explain(final String key) {
         return explain(calls.encode("key", key));
-    }
-
-    /** For the writes of a map, whose entries name their own keys in an error. */
-    <R> void awaitBatch(final String what, final Function<FutureCalls, CallFuture<R>> start) {
-        blocking.check(what);
-        blocking.await(start.apply(futures), calls.requestTimeoutNs(), what);
     }
 
     /**
@@ -831,5 +819,11 @@ public final class QuorateClient implements AutoCloseable {
         final long drainNs = OptionChecks.durationOrZeroNs("drain", drain);
         blocking.refuseOnOwnThread("close");
         calls.engine().close(drainNs);
+    }
+
+    /** For the writes of a map, whose entries name their own keys in an error. */
+    <R> void awaitBatch(final String what, final Function<FutureCalls, CallFuture<R>> start) {
+        blocking.check(what);
+        blocking.await(start.apply(futures), calls.requestTimeoutNs(), what);
     }
 }

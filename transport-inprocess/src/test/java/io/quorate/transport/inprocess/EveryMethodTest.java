@@ -293,9 +293,10 @@ class EveryMethodTest {
     }
 
     private static void checkBatch(final ModelCall call, final Object result, final Map<String, String> model) {
-        final List<?> results = result instanceof Map<?, ?> byKey
+        final Object ofKeys = result instanceof BatchFailedException failed ? resultsOf(call, failed) : result;
+        final List<?> results = ofKeys instanceof Map<?, ?> byKey
                 ? call.textKeys.stream().map(byKey::get).toList()
-                : (List<?>) result;
+                : (List<?>) ofKeys;
         assertEquals(call.keys.size(), results.size());
         final Map<String, Version> newest = new HashMap<>();
         for (int i = 0; i < results.size(); i++) {
@@ -316,6 +317,13 @@ class EveryMethodTest {
                 assertEquals(model.get(key), valueOf(one.result()));
             }
         }
+    }
+
+    /** Only a batch of text drops repeated keys. */
+    private static Object resultsOf(final ModelCall call, final BatchFailedException failed) {
+        return failed.keys().size() == call.keys.size()
+                ? KeyResult.listOf(failed, Object.class)
+                : KeyResult.mapOf(failed, Object.class);
     }
 
     private static boolean isInvalid(final ModelCall call, final int index) {
