@@ -28,7 +28,7 @@ final class OptionGroups {
 
     private static final List<Topic> OF_NODES = List.of(
             new Topic(MAIN, "listen peers ring data advertise metrics-listen"),
-            new Topic("Storage", "sync data-memory tombstone-grace reclaim-after"),
+            new Topic("Storage", "in-memory sync data-memory tombstone-grace reclaim-after"),
             new Topic("Repair", "repair-every pull-rate accept-loss allow-data-loss"),
             new Topic("Tuning", "idle warmup"));
 
@@ -41,7 +41,7 @@ final class OptionGroups {
             new Topic("Connection", "transport timeout attempt-timeout dial-timeout binary idle legacy"),
             new Topic(
                     "Security",
-                    "tls tls-ca tls-cert tls-key tls-password-file tls-client-ca tls-peer-ca token-file access insecure-plaintext"),
+                    "tls tls-ca tls-cert tls-key tls-password-file tls-client-ca tls-peer-ca token-file access allow-anonymous insecure-plaintext"),
             new Topic("Redis servers", "redis-user redis-password-file redis-prefix"),
             new Topic("General", "help verbose version"));
 

@@ -130,6 +130,11 @@ public final class NodeServer implements AutoCloseable {
         final GrpcNodeServerOptions options = settings.serverOptions(address);
         final NodeConfig own = settings.config(address);
         settings.checkTlsForPeers(options, own);
+        try {
+            settings.checkExposure(options);
+        } catch (final IOException e) {
+            throw new NodeStartException(Step.LISTEN, String.valueOf(e.getMessage()), e);
+        }
         final NodeConfig config = joinRing(own);
         // While members change, the former ones have the keys.
         peers = new GrpcPeers(

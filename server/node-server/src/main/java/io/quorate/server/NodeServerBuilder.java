@@ -35,6 +35,7 @@ public final class NodeServerBuilder {
     private RingConfig placement = RingConfig.DEFAULT;
     private boolean linearizablePuts;
     private @Nullable Path data;
+    private boolean inMemory;
     private SyncMode sync = SyncMode.ALWAYS;
     private long dataMemoryBytes = DiskOptions.DEFAULT_MEMORY_BYTES;
     private @Nullable Long maxMemoryBytes;
@@ -47,6 +48,7 @@ public final class NodeServerBuilder {
     private @Nullable Duration tombstoneGrace;
     private Consumer<GrpcNodeServerOptions.Builder> grpc = options -> {};
     private @Nullable Path peerCa;
+    private boolean allowAnonymous;
     private @Nullable String metricsListen;
     private Consumer<String> onWaiting = reason -> LOG.warn("waiting: {}", reason);
     private Consumer<String> onDiskFailure = problem -> LOG.error("the node fails requests because {}", problem);
@@ -154,13 +156,26 @@ public final class NodeServerBuilder {
     }
 
     /**
-     * Keeps the keys on disk, which needs {@code quorate-storage-rocksdb}. Default: in memory, until the node stops.
+     * Keeps the keys on disk, which needs {@code quorate-storage-rocksdb}. Default: in memory, until the node stops;
+     * beyond loopback, that needs {@link #inMemory}.
      *
      * @param value the folder, one for each node; created if it is missing
      * @return this builder
      */
     public NodeServerBuilder data(final Path value) {
         data = Objects.requireNonNull(value, "data");
+        return this;
+    }
+
+    /**
+     * Lets a node that other machines can reach run without {@link #data}. If all nodes stop, all keys are lost. Default: false.
+     *
+     * @param value whether that is accepted
+     * @return this builder
+     * @since 0.10.0
+     */
+    public NodeServerBuilder inMemory(final boolean value) {
+        inMemory = value;
         return this;
     }
 
@@ -302,6 +317,19 @@ public final class NodeServerBuilder {
     }
 
     /**
+     * Lets a node with TLS that other machines can reach serve clients without a certificate or token. Anybody who reaches it can then
+     * read and write all keys. Default: false.
+     *
+     * @param value whether that is accepted
+     * @return this builder
+     * @since 0.10.0
+     */
+    public NodeServerBuilder allowAnonymous(final boolean value) {
+        allowAnonymous = value;
+        return this;
+    }
+
+    /**
      * Serves {@code /metrics}, {@code /livez} and {@code /readyz}, which needs {@code quorate-node-metrics}. Default:
      * none.
      *
@@ -375,6 +403,7 @@ public final class NodeServerBuilder {
                 placement,
                 linearizablePuts,
                 data,
+                inMemory,
                 sync,
                 dataMemoryBytes,
                 maxMemoryBytes,
@@ -387,6 +416,7 @@ public final class NodeServerBuilder {
                 tombstoneGrace,
                 grpc,
                 peerCa,
+                allowAnonymous,
                 metricsListen,
                 onWaiting,
                 onDiskFailure);

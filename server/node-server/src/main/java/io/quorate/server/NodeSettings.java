@@ -1,5 +1,7 @@
 package io.quorate.server;
 
+import io.quorate.transport.grpc.internal.server.ListenAddress;
+import java.io.IOException;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
@@ -39,6 +41,7 @@ record NodeSettings(
         RingConfig placement,
         boolean linearizablePuts,
         @Nullable Path data,
+        boolean inMemory,
         SyncMode sync,
         long dataMemoryBytes,
         @Nullable Long maxMemoryBytes,
@@ -51,6 +54,7 @@ record NodeSettings(
         @Nullable Duration tombstoneGrace,
         Consumer<GrpcNodeServerOptions.Builder> grpc,
         @Nullable Path peerCa,
+        boolean allowAnonymous,
         @Nullable String metricsListen,
         Consumer<String> onWaiting,
         Consumer<String> onDiskFailure) {
@@ -72,6 +76,9 @@ record NodeSettings(
         if (warmup.isNegative() || warmup.compareTo(LONGEST_WARMUP) > 0) {
             throw new IllegalArgumentException(
                     "warmup(" + warmup.toSeconds() + "s) must be 0s, for none, to " + LONGEST_WARMUP.toSeconds() + "s");
+        }
+        if (data != null && inMemory) {
+            throw new IllegalArgumentException("inMemory() contradicts data(): leave one of them out");
         }
         if (data == null && !sync.equals(SyncMode.ALWAYS)) {
             throw new IllegalArgumentException(
@@ -180,6 +187,33 @@ record NodeSettings(
             return ring == null ? null : RingSources.open(ring);
         } catch (final IllegalArgumentException e) {
             throw new IllegalArgumentException("ring(): " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * A node that other machines can reach is no experiment, so it neither forgets nor serves strangers unless it is told to.
+     *
+     * @throws IOException if its host is unknown
+     */
+    void checkExposure(final GrpcNodeServerOptions options) throws IOException {
+        final GrpcTls tls = options.tls();
+        final boolean isAnonymous = tls != null && tls.ca() == null && options.access() == null;
+        if (allowAnonymous && !isAnonymous) {
+            throw new IllegalArgumentException(
+                    "allowAnonymous() is only for nodes with tls() that ask for no login: leave it out");
+        }
+        if (!ListenAddress.parse(listen).isBeyondLoopback()) {
+            return;
+        }
+        final String reachable = "listen(" + listen + ") can be reached from other machines, and ";
+        if (isAnonymous && !allowAnonymous) {
+            throw new IllegalArgumentException(reachable + "the node asks for no login, so anybody could read and write"
+                    + " all keys: require certificates with a CA in tls(), or tokens with access(), or accept that by"
+                    + " allowAnonymous()");
+        }
+        if (data == null && !inMemory) {
+            throw new IllegalArgumentException(reachable + "the node would lose its keys when it stops: name a directory"
+                    + " with data(), or accept that by inMemory()");
         }
     }
 

@@ -315,6 +315,20 @@ class NodeServerTest {
                 inRing().grpc(server -> server.tls(new GrpcTls(null, temp.resolve("node.pem"), null))));
     }
 
+    @Test
+    void shouldRefuseToForgetOrToServeStrangersWhenOtherMachinesCanReachIt() {
+        final NodeServerBuilder node = NodeServer.builder().listen("0.0.0.0:0").advertise("a:7001");
+        final String reachable = "listen(0.0.0.0:0) can be reached from other machines, and the node ";
+        assertRefused(reachable + "would lose its keys", node.grpc(server -> server.allowNonLoopback(true)));
+
+        node.inMemory(true).grpc(server -> server.tls(new GrpcTls(null, temp.resolve("node.pem"), null)));
+        assertRefused(reachable + "asks for no login", node);
+
+        // The missing certificate keeps this test off the network.
+        final String next = assertThrows(IllegalArgumentException.class, node.allowAnonymous(true)::start).getMessage();
+        assertTrue(next.contains("node.pem does not exist"), next);
+    }
+
     private NodeServerBuilder inRing() {
         return NodeServer.builder().listen("127.0.0.1:7001").ring("file:" + temp.resolve("ring.json"));
     }

@@ -206,6 +206,7 @@ public final class NodeCommand implements Callable<Integer> {
         final NodeServerBuilder builder = NodeServer.builder()
                 .listen(address)
                 .placement(ring.config())
+                .inMemory(data.isInMemory())
                 .linearizablePuts(linearizablePuts)
                 // No timeout: the operator sees what the node waits for, and can stop it.
                 .joinTimeout(ChronoUnit.FOREVER.getDuration())

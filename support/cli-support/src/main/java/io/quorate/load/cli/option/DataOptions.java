@@ -37,8 +37,14 @@ public final class DataOptions {
             paramLabel = "DIR",
             description =
                     "Store the keys in this directory, which is created if it is missing (default: keep them in memory"
-                            + " until the node stops).")
+                            + " until the node stops; beyond loopback, that needs --in-memory).")
     private @Nullable Path data;
+
+    @Option(
+            names = "--in-memory",
+            description = "Allow a node that other machines can reach to run without --data, although all keys are lost if all"
+                    + " nodes stop.")
+    private boolean inMemory;
 
     @Option(
             names = "--sync",
@@ -66,6 +72,11 @@ public final class DataOptions {
     /** The folder; null to keep the keys in memory. */
     public @Nullable Path folder() {
         return data;
+    }
+
+    /** Whether the operator accepts that the keys are only in memory. */
+    public boolean isInMemory() {
+        return inMemory;
     }
 
     /** Whether writes may be lost although puts are linearizable. */

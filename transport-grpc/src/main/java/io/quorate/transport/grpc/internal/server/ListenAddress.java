@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc.internal.server;
 
+import java.util.Arrays;
 import io.quorate.internal.net.PeerText;
 import io.quorate.ring.HostPort;
 import java.io.IOException;
@@ -31,21 +32,34 @@ public record ListenAddress(HostPort at) {
      * @throws IllegalArgumentException if other machines can reach it and that is not allowed
      */
     public InetSocketAddress resolve(final boolean allowNonLoopback) throws IOException {
-        final InetAddress[] addresses;
+        final InetAddress[] addresses = lookUp();
+        if (!allowNonLoopback && isBeyondLoopback(addresses)) {
+            throw new IllegalArgumentException("listen=" + at + " can be reached from other machines, and nothing is "
+                    + "encrypted or authenticated: listen on 127.0.0.1, use TLS, or allow it with allowNonLoopback(true), on the "
+                    + "command line --insecure-plaintext");
+        }
+        return new InetSocketAddress(addresses[0], at.port());
+    }
+
+    /**
+     * Whether other machines can reach it.
+     *
+     * @throws IOException if the host is unknown
+     */
+    public boolean isBeyondLoopback() throws IOException {
+        return isBeyondLoopback(lookUp());
+    }
+
+    private static boolean isBeyondLoopback(final InetAddress[] addresses) {
+        return !Arrays.stream(addresses).allMatch(InetAddress::isLoopbackAddress);
+    }
+
+    private InetAddress[] lookUp() throws IOException {
         try {
-            addresses = InetAddress.getAllByName(at.host());
+            return InetAddress.getAllByName(at.host());
         } catch (final UnknownHostException e) {
             throw new IOException("cannot listen on " + at + ": the host is unknown", e);
         }
-        for (final InetAddress address : addresses) {
-            if (!address.isLoopbackAddress() && !allowNonLoopback) {
-                throw new IllegalArgumentException(
-                        "listen=" + at + " can be reached from other machines, and nothing is "
-                                + "encrypted or authenticated: listen on 127.0.0.1, use TLS, or allow it with allowNonLoopback(true), on the "
-                                + "command line --insecure-plaintext");
-            }
-        }
-        return new InetSocketAddress(addresses[0], at.port());
     }
 
     @Override

@@ -59,6 +59,12 @@ public final class NodeTlsOptions {
                     "Allow connections from other machines, although they are neither encrypted nor authenticated.")
     private boolean insecurePlaintext;
 
+    @Option(
+            names = "--allow-anonymous",
+            description = "With --tls-cert, allow connections from other machines without --tls-client-ca or --access, although"
+                    + " anybody can then read and write all keys.")
+    private boolean allowAnonymous;
+
     /** Sets what these options say; a usage error if they contradict each other. */
     public void apply(final NodeServerBuilder node) {
         TlsOptions.checkKey(spec, certificate, key);
@@ -74,6 +80,7 @@ public final class NodeTlsOptions {
         if (certificate != null && insecurePlaintext) {
             throw new UsageError(spec, "--insecure-plaintext contradicts --tls-cert: leave one of them out");
         }
+        node.allowAnonymous(allowAnonymous);
         if (peerCa != null) {
             node.peerCa(peerCa);
         }
