@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class RedisCommandsTest {
     private static final int SERVERS = 3;
+    private static final String FORGETFUL = "--durability=forgetful";
 
     private final List<TestRedis> servers = new ArrayList<>();
 
@@ -67,7 +68,7 @@ class RedisCommandsTest {
         final String all = start();
         fail(ExitCode.CANNOT_CONNECT, run("get", all, "user/1"), "quorate redis init");
 
-        succeed(Cli.run("redis", "init", "--target=" + all), "loses its vote when it restarts");
+        succeed(Cli.run("redis", "init", FORGETFUL, "--target=" + all), "loses its vote when it restarts");
         succeed(Cli.run("redis", "init", "--target=" + all), "a member");
         succeed(run("put", all, "user/1", "Ada"), "before: nothing");
         succeed(run("get", servers.get(1).address(), "user/1"), "Ada");
@@ -97,7 +98,7 @@ class RedisCommandsTest {
         final String all = start();
         final String target = "--target=" + all;
         fail(ExitCode.USAGE, Cli.run("redis", "init", target, "--write-quorum=4"), "--write-quorum=4 must be 1 to");
-        succeed(Cli.run("redis", "init", target, "--redis-prefix=app:", "--write-quorum=3"), "a member");
+        succeed(Cli.run("redis", "init", FORGETFUL, target, "--redis-prefix=app:", "--write-quorum=3"), "a member");
         succeed(run("put", all, "--write-quorum=3", "k", "precious"), "put version");
         succeed(Cli.run("redis", "configure", target), "key prefix: app:");
         succeed(Cli.run("redis", "configure", target, "--write-quorum=1"), "smallest write quorum: 1");
@@ -117,7 +118,7 @@ class RedisCommandsTest {
         final String[] increment = {
             "atomic", "increment", "--transport=redis", target, "--timeout=20s", "--ttl=1ms", "k"
         };
-        succeed(Cli.run("redis", "init", target), "a member");
+        succeed(Cli.run("redis", "init", FORGETFUL, target), "a member");
         succeed(Cli.run("redis", "configure", target), "atomic keys: on");
         // As an older release leaves them.
         servers.forEach(server -> server.run("DEL", "quorate.atomic"));
@@ -134,7 +135,7 @@ class RedisCommandsTest {
     @Tag("full")
     void shouldKeepSweepingUntilASignalWhenServersComeAndGo() throws Exception {
         final String target = "--target=" + start("--appendonly", "yes", "--appendfsync", "always");
-        succeed(Cli.run("redis", "init", target), "a member");
+        succeed(Cli.run("redis", "init", FORGETFUL, target), "a member");
         fail(ExitCode.USAGE, Cli.run("redis", "sweep", target, "--every=0s"), "must be above 0");
         servers.forEach(TestRedis::kill);
 
@@ -197,9 +198,35 @@ class RedisCommandsTest {
                 ExitCode.CANNOT_CONNECT,
                 Cli.run("redis", "init", "--target=" + all, "--redis-password-file=" + wrong),
                 "check both");
-        succeed(Cli.run("redis", "init", "--target=" + all, "--redis-password-file=" + right), "a member");
+        succeed(Cli.run("redis", "init", FORGETFUL, "--target=" + all, "--redis-password-file=" + right), "a member");
         succeed(run("put", all, "--redis-password-file=" + right, "k", "v"), "put version");
         fail(ExitCode.CANNOT_CONNECT, run("get", all, "--redis-password-file=" + wrong, "k"), "check both");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldBeginNoClusterWhenServersForget() {
+        final String target = "--target=" + start();
+
+        fail(ExitCode.CANNOT_CONNECT, Cli.run("redis", "init", target), "or accept the risk with --durability=");
+
+        servers.forEach(server -> assertEquals("0", server.run("DBSIZE")));
+        succeed(Cli.run("redis", "init", FORGETFUL, target), "a member");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldTakeNoServerThatForgetsWhenAllMembersAreDurable() {
+        final String target = "--target=" + start("--appendonly", "yes", "--appendfsync", "always");
+        succeed(Cli.run("redis", "init", target), "a member");
+        servers.add(TestRedis.start());
+        final String spare = servers.get(SERVERS).address();
+        final String replace = "--replace=" + servers.get(0).address() + "=" + spare;
+
+        fail(ExitCode.CANNOT_CONNECT, Cli.run("redis", "add", target, spare), "--durability=");
+        fail(ExitCode.CANNOT_CONNECT, Cli.run("redis", "rebuild", target, replace), "--durability=");
+
+        succeed(Cli.run("redis", "add", FORGETFUL, target, spare), "a member");
     }
 
     @Test
@@ -221,7 +248,7 @@ class RedisCommandsTest {
     @Tag("slow")
     void shouldTellOneKindOfServerFromTheOther() throws IOException {
         final String all = start();
-        succeed(Cli.run("redis", "init", "--target=" + all), "a member");
+        succeed(Cli.run("redis", "init", FORGETFUL, "--target=" + all), "a member");
         try (TestNodes nodes = TestNodes.start(1)) {
             final String node = nodes.address(0);
             fail(ExitCode.CANNOT_CONNECT, run("get", node, "k"), "no server could be reached: " + node);
@@ -250,7 +277,7 @@ class RedisCommandsTest {
         final String old = "--target=" + String.join(",", first);
         final String[] all = start().split(",", -1);
         final String url = "quorate+redis://" + all[3] + "?timeout=20s&dial-timeout=20s";
-        succeed(Cli.run("redis", "init", old, "--vnodes=16"), "a member");
+        succeed(Cli.run("redis", "init", FORGETFUL, old, "--vnodes=16"), "a member");
         fail(ExitCode.USAGE, Cli.run("redis", "remove", old, first[0], first[1]), "a quorum needs 2");
         fail(
                 ExitCode.USAGE,
@@ -280,7 +307,7 @@ class RedisCommandsTest {
     @Tag("slow")
     void shouldShowItAndStayHealthyWhenAServerIsFull() {
         final String target = "--target=quorate+redis://" + start() + "?dial-timeout=20s";
-        succeed(Cli.run("redis", "init", target), "a member");
+        succeed(Cli.run("redis", "init", FORGETFUL, target), "a member");
         servers.get(0).run("CONFIG", "SET", "maxmemory", "500kb");
 
         succeed(Cli.run("ring", target, "--wait-healthy=30s"), "  full: see");

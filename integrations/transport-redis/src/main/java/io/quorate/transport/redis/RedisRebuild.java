@@ -222,9 +222,11 @@ public final class RedisRebuild {
         final List<Server> voters = new ArrayList<>();
         final List<Server> lost = new ArrayList<>();
         final List<String> missing = new ArrayList<>(survey.problems());
+        final List<Server> staying = survey.servers().stream()
+                .filter(server -> server.address().equals(newest.addressOf(server.node().name())))
+                .toList();
         for (final Server server : survey.servers()) {
-            final boolean isNewcomer =
-                    !server.address().equals(newest.addressOf(server.node().name()));
+            final boolean isNewcomer = !staying.contains(server);
             // Even with a copy of the old server's files: nobody knows what that one has acknowledged since.
             final NoVote why = isNewcomer ? NoVote.because("it is new in the ring") : server.noVote(markers);
             if (why == null) {
@@ -235,8 +237,9 @@ public final class RedisRebuild {
             if (why.revocation() != null) {
                 server.revoke(why.revocation());
             }
-            server.refuseIf(
-                    RedisRing.unfit(server.info(), Placement.fingerprint(ring).linearizablePuts(), durability));
+            final boolean mustKeepWrites =
+                    Placement.fingerprint(ring).linearizablePuts() || (isNewcomer && !RedisRing.acceptsLoss(staying));
+            server.refuseIf(RedisRing.unfitForNewStore(server.info(), mustKeepWrites, durability));
             lost.add(server);
             missing.add(server.address() + ": " + why.text());
         }

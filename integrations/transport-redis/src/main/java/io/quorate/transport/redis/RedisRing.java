@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RedisRing {
     private static final Logger LOG = LoggerFactory.getLogger(RedisRing.class);
+    private static final String OR_ACCEPT = ", or accept the risk with durability=" + RedisDurability.FORGETFUL;
 
     private final RingState state;
     private final boolean linearizablePuts;
@@ -163,6 +164,11 @@ public final class RedisRing {
         Survey.requireOneCluster(known);
         for (final Server server : given) {
             server.refuseIf(lostVote(server, given, known));
+        }
+        final boolean mustKeepWrites = linearizablePuts
+                || !acceptsLoss(known.stream().filter(server -> !isNew(server.marker())).toList());
+        for (final Server server : fresh) {
+            server.refuseIf(unfitForNewStore(server.info(), mustKeepWrites, durability));
         }
         final Facts facts = facts(known, options, env);
         final String prefix = Facts.keyPrefix(facts, options);
@@ -360,7 +366,7 @@ public final class RedisRing {
 
     /** Why a server must not be a member; null if it may. */
     static @Nullable String unfit(
-            final RedisInfo info, final boolean linearizablePuts, final RedisDurability durability) {
+            final RedisInfo info, final boolean mustKeepWrites, final RedisDurability durability) {
         final String problem = ServerChecks.problem(info);
         if (problem != null || durability == RedisDurability.ASSUMED) {
             return problem;
@@ -369,8 +375,27 @@ public final class RedisRing {
         if (secret != null || durability == RedisDurability.FORGETFUL) {
             return secret;
         }
-        final String risk = linearizablePuts ? ServerChecks.riskOfLoss(info) : null;
-        return risk == null ? null : risk + ", or accept the risk with durability=" + RedisDurability.FORGETFUL;
+        final String risk = mustKeepWrites ? ServerChecks.riskOfLoss(info) : null;
+        return risk == null ? null : risk + OR_ACCEPT;
+    }
+
+    /** As {@link #unfit}, for a server that gets a new store. A rewrite of its file is no reason to refuse any other. */
+    static @Nullable String unfitForNewStore(
+            final RedisInfo info, final boolean mustKeepWrites, final RedisDurability durability) {
+        final String problem = unfit(info, mustKeepWrites, durability);
+        if (problem == null
+                && durability == RedisDurability.CHECKED
+                && ServerChecks.isDurable(info)
+                && ServerChecks.mayLackItsFirstLog(info)) {
+            return "it may lose acknowledged writes in a crash, since it is still writing its append-only file: try again when"
+                    + " INFO shows aof_rewrite_in_progress:0 and aof_rewrite_scheduled:0" + OR_ACCEPT;
+        }
+        return problem;
+    }
+
+    /** Whether one of a cluster's members can lose writes. Its operator has accepted that, and is not asked again for each further server. */
+    static boolean acceptsLoss(final List<Server> members) {
+        return members.stream().anyMatch(member -> ServerChecks.riskOfLoss(member.info()) != null);
     }
 
     private boolean isMember(final Marker marker) {

@@ -26,6 +26,10 @@ final class ServerChecks {
         if (isOlder(info.field("redis_version"))) {
             return "it runs " + info.version() + ": Quorate needs Redis " + OLDEST_VERSION + " or newer, or Valkey";
         }
+        // INFO lists the times of its I/O threads even while they rest, unlike io_threads_active.
+        if (info.is("valkey_version", "9.1.0") && info.field("used_active_time_io_thread_1") != null) {
+            return "it runs Valkey 9.1.0 with I/O threads, which sends broken replies under load: set io-threads 1";
+        }
         final String eviction = info.eviction();
         // Records have no time to live, so the volatile policies never pick them.
         return eviction != null && eviction.startsWith("allkeys")
@@ -94,11 +98,11 @@ final class ServerChecks {
                         + RedisDurability.ASSUMED;
     }
 
-    /** Why a server cannot be a member of a ring with LINEARIZABLE puts; null if it can. */
+    /** How a server may lose acknowledged writes; null if it keeps them. */
     static @Nullable String riskOfLoss(final RedisInfo info) {
         if (!isDurable(info)) {
             return "it may lose acknowledged writes in a crash (" + info.persistence()
-                    + "), which linearizable puts do not allow: " + ALWAYS;
+                    + "): " + ALWAYS;
         }
         return hasReplicas(info)
                 ? "it has replicas of its own, and a failover to one of them would lose acknowledged writes: remove"
@@ -109,6 +113,14 @@ final class ServerChecks {
     /** Whether every acknowledged write survives a crash. */
     static boolean isDurable(final RedisInfo info) {
         return info.is("aof_enabled", "1") && "always".equals(info.appendFsync());
+    }
+
+    /**
+     * Whether its append-only file may not exist yet. A server reports the file as on while it writes the first one, and keeps nothing until that is
+     * done. It does not tell a first rewrite from a later one.
+     */
+    static boolean mayLackItsFirstLog(final RedisInfo info) {
+        return info.is("aof_rewrite_in_progress", "1") || info.is("aof_rewrite_scheduled", "1");
     }
 
     private static boolean hasReplicas(final RedisInfo info) {

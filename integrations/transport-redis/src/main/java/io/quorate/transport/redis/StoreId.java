@@ -47,7 +47,7 @@ final class StoreId {
         if (durability == RedisDurability.ASSUMED) {
             return new StoreId(0, random | ASSUMED_TO_BE_KEPT, env.random());
         }
-        return ServerChecks.isDurable(info)
+        return ServerChecks.isDurable(info) && !ServerChecks.mayLackItsFirstLog(info)
                 ? new StoreId(0, random | KEPT, env.random())
                 : new StoreId(0, random | BOUND_TO_PROCESS, ServerChecks.process(info));
     }

@@ -253,7 +253,7 @@ class BurstsTest {
 
     private void writeRing(final long epoch) throws Exception {
         new RedisRing(List.of(node), RingConfig.DEFAULT, false, epoch, env)
-                .write(List.of(node), RedisDurability.CHECKED, OPTIONS, env);
+                .write(List.of(node), RedisDurability.FORGETFUL, OPTIONS, env);
     }
 
     private static TestRequest store(final String key, final long timestamp) {

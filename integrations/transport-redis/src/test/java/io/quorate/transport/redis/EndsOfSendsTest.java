@@ -159,7 +159,7 @@ class EndsOfSendsTest {
     private Link member(final TestRedis server) throws Exception {
         final NodeDescriptor node = NodeDescriptor.of(server.address());
         new RedisRing(List.of(node), RingConfig.DEFAULT, false, 1, env)
-                .write(List.of(node), RedisDurability.CHECKED, OPTIONS, env);
+                .write(List.of(node), RedisDurability.FORGETFUL, OPTIONS, env);
         return new Link(transport, node).dial();
     }
 }

@@ -44,7 +44,7 @@ class RedisClusterTest {
             members.add(NodeDescriptor.of(servers.get(i).address()));
         }
         new RedisRing(members, RingConfig.DEFAULT, consistency == Consistency.LINEARIZABLE, 1, env)
-                .write(members, RedisDurability.CHECKED, RedisTransportOptions.DEFAULT, env);
+                .write(members, RedisDurability.FORGETFUL, RedisTransportOptions.DEFAULT, env);
         final QuorateClient client = QuorateClient.builder()
                 .seeds(List.of(members.get(0).address()))
                 .transport(RedisTransport.create(RedisTransportOptions.DEFAULT))

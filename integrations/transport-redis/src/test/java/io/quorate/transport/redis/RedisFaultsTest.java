@@ -220,7 +220,7 @@ class RedisFaultsTest {
             }
             final NodeDescriptor node = NodeDescriptor.of(server.address());
             new RedisRing(List.of(node), RingConfig.DEFAULT, false, 1, env)
-                    .write(List.of(node), RedisDurability.CHECKED, options, env);
+                    .write(List.of(node), RedisDurability.FORGETFUL, options, env);
 
             final Link link = new Link(limited, node).dial();
 
@@ -257,6 +257,6 @@ class RedisFaultsTest {
     private void write(final NodeDescriptor node, final List<NodeDescriptor> members, final long epoch)
             throws IOException, InterruptedException {
         new RedisRing(members, RingConfig.DEFAULT, false, epoch, env)
-                .write(List.of(node), RedisDurability.CHECKED, OPTIONS, env);
+                .write(List.of(node), RedisDurability.FORGETFUL, OPTIONS, env);
     }
 }

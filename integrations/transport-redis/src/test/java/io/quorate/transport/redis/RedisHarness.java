@@ -77,7 +77,7 @@ final class RedisHarness implements ReplicaHarness {
     private void writeRing(final List<NodeDescriptor> nodes, final long ringEpoch) {
         try {
             new RedisRing(members, RingConfig.DEFAULT, false, ringEpoch, env)
-                    .write(nodes, RedisDurability.CHECKED, OPTIONS, env);
+                    .write(nodes, RedisDurability.FORGETFUL, OPTIONS, env);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         } catch (final InterruptedException e) {
@@ -103,7 +103,7 @@ final class RedisHarness implements ReplicaHarness {
         // The contract wants it back empty and with a vote, which no command does to a member that has lost its data.
         try (Operator operator = new Operator(OPTIONS)) {
             final Server server = new Server(operator.dial(node));
-            server.claim(StoreId.draw(server.info(), RedisDurability.CHECKED, env), ring(), null);
+            server.claim(StoreId.draw(server.info(), RedisDurability.FORGETFUL, env), ring(), null);
             server.setAtomicVote(AtomicVote.VOTING);
             server.raise(ring());
         } catch (final IOException e) {

@@ -1,5 +1,7 @@
 package io.quorate.transport.redis;
 
+import io.quorate.redis.RedisInfo;
+import io.quorate.testkit.internal.Poll;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -55,7 +57,7 @@ class RedisRebuildTest {
             servers.add(TestRedis.start(options));
             members.add(NodeDescriptor.of(servers.get(i).address()));
         }
-        new RedisRing(members, RingConfig.DEFAULT, false, 1, env).write(members, RedisDurability.CHECKED, OPTIONS, env);
+        new RedisRing(members, RingConfig.DEFAULT, false, 1, env).write(members, RedisDurability.FORGETFUL, OPTIONS, env);
     }
 
     private void rebuild(final Map<String, String> moved, final boolean acceptLoss) throws Exception {
@@ -215,6 +217,34 @@ class RedisRebuildTest {
 
         assertTrue(refusal.contains("quorate redis rebuild"), refusal);
         assertEquals("0", servers.get(2).run("DBSIZE"));
+    }
+
+    @Test
+    void shouldRefuseAServerWhenItsFirstAppendOnlyFileIsNotComplete() throws Exception {
+        final TestRedis server = TestRedis.start("--appendfsync", "always", "--rdb-key-save-delay", "60000000");
+        servers.add(server);
+        server.run("SET", "other", "value");
+        server.run("CONFIG", "SET", "appendonly", "yes");
+        final List<NodeDescriptor> alone = List.of(NodeDescriptor.of(server.address()));
+        final RedisRing ring = new RedisRing(alone, RingConfig.DEFAULT, false, 1, env);
+
+        try {
+            final String refusal = assertThrows(
+                            IOException.class, () -> ring.write(alone, RedisDurability.CHECKED, OPTIONS, env))
+                    .getMessage();
+            assertTrue(refusal.contains("still writing its append-only file"), refusal);
+        } finally {
+            // Ends the server's child process.
+            server.run("CONFIG", "SET", "appendonly", "no");
+        }
+
+        server.run("CONFIG", "SET", "rdb-key-save-delay", "0");
+        server.run("CONFIG", "SET", "appendonly", "yes");
+        Poll.until(
+                "the file is complete",
+                () -> !ServerChecks.mayLackItsFirstLog(RedisInfo.parse(server.run("INFO", "persistence"))));
+        assertEquals(
+                List.of(server.address() + ": a member"), ring.write(alone, RedisDurability.CHECKED, OPTIONS, env));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.transport.redis;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -37,6 +38,16 @@ class ServerChecksTest {
     @ValueSource(strings = {"-ERR not forwarded\r\n", "-unsupported command\r\n", "+OK\r\n", "$-1\r\n", "*0\r\n"})
     void shouldGiveNoVoteWhenInfoIsRefused(final String reply) throws Exception {
         assertOnlyIfVouchedFor(info(reply));
+    }
+
+    @Test
+    void shouldRefuseValkeyWhenItsReleaseBreaksRepliesWithIoThreads() {
+        final String valkey = INFO + "valkey_version:9.1.0\r\nio_threads_active:0\r\n";
+        final String threaded = valkey + "used_active_time_io_thread_1:0.000000\r\n";
+
+        assertTrue(String.valueOf(ServerChecks.problem(RedisInfo.parse(threaded))).endsWith("set io-threads 1"));
+        assertNull(ServerChecks.problem(RedisInfo.parse(valkey)));
+        assertNull(ServerChecks.problem(RedisInfo.parse(threaded.replace("9.1.0", "9.0.3"))));
     }
 
     private static void assertOnlyIfVouchedFor(final RedisInfo info) {

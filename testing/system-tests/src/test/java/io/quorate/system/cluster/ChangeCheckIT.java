@@ -127,7 +127,7 @@ final class ChangeCheckIT {
             final List<String> lines = Stream.of(Change.ADD, Change.REMOVE, Change.REZONE)
                     .map(change -> "redis " + change.line(first.address(), spare.address()) + target)
                     .toList();
-            run("redis init" + target).expect(0, "a member");
+            run("redis init --durability=forgetful" + target).expect(0, "a member");
             fill(url);
             assertRefused("redis add " + Ports.address() + target, "new in the ring");
 

@@ -190,7 +190,7 @@ interface DistantCluster extends AutoCloseable {
         @Override
         public Supplier<String> startNamesake() throws IOException {
             for (final PortForward name : names) {
-                final TestRedis server = TestRedis.start();
+                final TestRedis server = TestRedis.start("--appendonly", "yes", "--appendfsync", "always");
                 namesakes.add(server);
                 name.leadTo(server.address());
             }

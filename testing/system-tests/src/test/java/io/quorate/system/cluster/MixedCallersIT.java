@@ -68,7 +68,7 @@ class MixedCallersIT {
             final List<NodeDescriptor> members =
                     seeds.stream().map(NodeDescriptor::of).toList();
             new RedisRing(members, RingConfig.DEFAULT, false, 1, env)
-                    .write(members, RedisDurability.CHECKED, RedisTransportOptions.DEFAULT, env);
+                    .write(members, RedisDurability.FORGETFUL, RedisTransportOptions.DEFAULT, env);
             for (final int loops : LOOPS) {
                 final RedisTransportOptions options = new RedisTransportOptions(
                         null, null, null, "q:", 256, 1 << 20, 20_000, loops, PATIENCE.toNanos(), PATIENCE.toNanos());

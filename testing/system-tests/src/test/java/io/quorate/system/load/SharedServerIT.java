@@ -84,7 +84,7 @@ class SharedServerIT {
         try (ServerProcess redis = RedisServers.start(temp, "--maxmemory", "16mb")) {
             final String target = "quorate+redis://" + redis.addresses().get(0) + "?replication-factor=1";
             for (final Cli.Result result : List.of(
-                    Cli.run("redis", "init", "--target=" + target),
+                    Cli.run("redis", "init", "--durability=forgetful", "--target=" + target),
                     Cli.run("put", "--timeout=20s", "--target=" + target, "session", "mine"))) {
                 assertEquals(ExitCode.OK, result.exitCode(), result::toString);
             }
