@@ -328,7 +328,7 @@ class BatchTest {
             }
         }
         assertEquals(0, engine.unseen());
-        final QuorateException last = future.join().get("key99").error();
+        final QuorateException last = resultsOfFailed(future).get("key99").error();
         assertEquals(Outcome.NOT_APPLIED, last.outcome());
         assertSame(silence, last.getCause());
     }

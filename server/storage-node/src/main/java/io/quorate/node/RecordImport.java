@@ -169,6 +169,27 @@ public final class RecordImport {
                 && AtomicStates.expiresAtMs(record.value()) > nowMs;
     }
 
+    /**
+     * Makes the node refuse clients, also after a restart, or serve them again. Waits for the disk.
+     *
+     * @param value true while a restore fills a cluster that was empty
+     * @throws java.io.UncheckedIOException if that may not be durable
+     * @since 0.10.0
+     */
+    public void setRestoring(final boolean value) {
+        node.restoreMark().set(value);
+    }
+
+    /**
+     * Tells what {@link #setRestoring} has set.
+     *
+     * @return whether the node refuses clients
+     * @since 0.10.0
+     */
+    public boolean isRestoring() {
+        return node.restoreMark().isSet();
+    }
+
     /** {@return whether the node has, or has had, records of atomic keys} */
     public boolean hasAtomicKeys() {
         return node.store().mayHaveAtomicKeys();

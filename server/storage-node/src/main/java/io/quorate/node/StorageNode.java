@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.ServedRing;
@@ -65,6 +66,7 @@ public final class StorageNode implements AutoCloseable {
     private final HeldRequests held;
     private final KeyQueues queues;
     private final ChangeFeeds feeds;
+    private final RestoreMark restoreMark;
     private volatile @Nullable AnswerListener listener;
     private volatile @Nullable PeerProtocol sync;
     private volatile @Nullable String whyNoAtomicKeys;
@@ -91,6 +93,7 @@ public final class StorageNode implements AutoCloseable {
         this.validator = validatorWith(wallClock);
         this.ring = new NodeRing(config, engine.facts(), env.wallMs());
         this.store = new LocalStore(config, engine, env, this::writeUnchecked);
+        this.restoreMark = new RestoreMark(engine.facts());
         this.held = new HeldRequests(env);
         this.queues = new KeyQueues(held, engine.syncsInOrder());
         this.feeds = new ChangeFeeds(held, store.ballots(), env::random);
@@ -124,6 +127,10 @@ public final class StorageNode implements AutoCloseable {
         try {
             if (store.isClosed()) {
                 reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, "the node is shutting down");
+                return;
+            }
+            if (restoreMark.isSet() && request.kind() != ReplicaRequest.RING_STATE) {
+                reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NO_VOTE, RestoreMark.REFUSAL);
                 return;
             }
             switch (request.kind()) {
@@ -674,6 +681,10 @@ public final class StorageNode implements AutoCloseable {
 
     RequestValidator validatorWith(final LongSupplier clock) {
         return new RequestValidator(config.maxKeyBytes(), config.maxValueBytes(), config.maxAheadMs(), clock);
+    }
+
+    RestoreMark restoreMark() {
+        return restoreMark;
     }
 
     ChangeFeeds feeds() {

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.BackupMark;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
@@ -81,7 +82,7 @@ public final class StoreOrigin {
             }
         }
         kept.computeIfPresent(StoreHistory.FACT, (name, text) -> StoreHistory.ofBackup(text, facts.bootCount()));
-        kept.put(BackupMark.FACT, BackupMark.of(of(facts).isComplete));
+        kept.put(BackupMark.FACT, BackupMark.of(of(facts).isComplete && !RestoreMark.isIn(facts)));
         return kept;
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.proto.v1.SetRestoringRequest;
 import com.google.protobuf.ByteString;
 import io.grpc.Deadline;
 import io.grpc.Status;
@@ -264,6 +265,46 @@ public final class RestoreCalls implements AutoCloseable {
             }
             return true;
         }
+    }
+
+    /**
+     * Asks whether the node has no record, not even a tombstone.
+     *
+     * @return false also if its release does not tell
+     * @throws IOException if the node does not answer
+     * @since 0.10.0
+     */
+    public boolean isEmpty() throws IOException {
+        return askDescription().getIsEmpty();
+    }
+
+    /**
+     * Asks what {@link #setRestoring} has set.
+     *
+     * @return whether the node refuses clients
+     * @throws IOException if the node does not answer
+     * @since 0.10.0
+     */
+    public boolean isRestoring() throws IOException {
+        return askDescription().getIsRestoring();
+    }
+
+    /**
+     * Makes the node refuse clients, or serve them again, and returns when that is durable.
+     *
+     * @param value true while a restore fills a cluster that was empty
+     * @throws IOException if the node has not taken it
+     * @since 0.10.0
+     */
+    public void setRestoring(final boolean value) throws IOException {
+        final SetRestoringRequest request =
+                SetRestoringRequest.newBuilder().setIsRestoring(value).build();
+        sameStore(call(
+                        "it is of a release that serves clients during a restore: upgrade it",
+                        deadline -> RestoreGrpc.newBlockingStub(channel.get())
+                                .withDeadline(deadline)
+                                .setRestoring(request))
+                .getNode());
     }
 
     private DescribeResponse askDescription() throws IOException {

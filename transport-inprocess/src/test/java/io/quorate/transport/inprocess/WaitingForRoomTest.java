@@ -1,5 +1,6 @@
 package io.quorate.transport.inprocess;
 
+import io.quorate.error.BatchFailedException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -91,9 +92,13 @@ class WaitingForRoomTest {
                 () -> client.atomic().with(options).increment(key, 1),
                 () -> client.atomic().with(options).get(key),
                 () -> client.getAll(keys, options).values().iterator().next().orElseThrow(),
-                () -> client.putAll(keys.stream().collect(Collectors.toMap(each -> each, each -> value)), options)
-                        .values()
-                        .forEach(KeyResult::orElseThrow));
+                () -> {
+                    try {
+                        client.putAll(keys.stream().collect(Collectors.toMap(each -> each, each -> value)), options);
+                    } catch (final BatchFailedException failed) {
+                        KeyResult.listOf(failed, Object.class).forEach(KeyResult::orElseThrow);
+                    }
+                });
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.restore;
 
+import io.quorate.node.RecordImport;
 import static io.quorate.load.cli.restore.TestRecords.many;
 import static io.quorate.load.cli.restore.TestRecords.tombstone;
 import static io.quorate.load.cli.restore.TestRecords.value;
@@ -390,6 +391,46 @@ class RestoreCommandTest {
                 new MemoryCluster(1, config -> config.withLimits(256, 4), engine -> engine, options -> options)) {
             assertSays(run(line -> {}, small, backup), "a value has 10 bytes, and the node takes 4");
             small.assertHolds(List.of());
+        }
+    }
+
+    @Test
+    void shouldRefuseClientsWhenTheRestoreOfAnEmptyClusterIsNotComplete() throws Exception {
+        final NodeConfig old = config(members("m", 1), 0);
+        try (MemoryCluster small =
+                new MemoryCluster(3, config -> config.withLimits(256, 4), engine -> engine, options -> options)) {
+            assertSays(run(line -> {}, small, backup(old, List.of(value("k", 1)))), "the node takes 4");
+
+            assertSays(Cli.run("get", small.target(), "--timeout=3s", "k"), "this cluster is being restored");
+
+            assertSays(run(line -> {}, small, backup(old, List.of())), "restored 0 keys");
+            Cli.run("put", small.target(), "--timeout=30s", "k", "v").expect(ExitCode.OK, "put version");
+        }
+    }
+
+    @Test
+    void shouldKeepServingWhenTheClusterHasKeysOrTheBackupsAreRefused() throws Exception {
+        assertEquals(ExitCode.USAGE, run(line -> {}, cluster, backup(ofThree(0), RECORDS)).exitCode());
+        Cli.run("put", cluster.target(), "--timeout=30s", "own", "v").expect(ExitCode.OK, "put version");
+
+        final Cli.Result merged = run(line -> {}, cluster, backup(config(members("m", 1), 0), RECORDS));
+
+        assertEquals(ExitCode.OK, merged.exitCode(), merged::toString);
+        assertEquals(-1, merged.out().indexOf("refuses clients"), merged::toString);
+    }
+
+    @Test
+    void shouldStillRefuseClientsWhenANodeRestartsDuringARestore() throws Exception {
+        final NodeConfig config = ofThree(0);
+        final DiskOptions options = new DiskOptions(SyncMode.NONE, DiskOptions.LEAST_MEMORY_BYTES, problem -> {});
+        for (final boolean wasRestoring : List.of(false, true, false)) {
+            final SystemEnv env = new SystemEnv("test");
+            try (StorageNode node =
+                    new StorageNode(config, DiskEngines.find().open(temp.resolve("new"), config, options, env), env)) {
+                final RecordImport records = new RecordImport(node);
+                assertEquals(wasRestoring, records.isRestoring());
+                records.setRestoring(!wasRestoring);
+            }
         }
     }
 

@@ -36,6 +36,9 @@ final class Destination implements AutoCloseable {
     private final RingState state;
     private final RingSnapshot ring;
     private final long connectedMs = System.currentTimeMillis();
+    private boolean wasEmpty = true;
+    private boolean isRestoring;
+
     /** By node index. */
     private final List<Member> members = new ArrayList<>();
 
@@ -62,6 +65,8 @@ final class Destination implements AutoCloseable {
                         .calls();
                 calls.write(state, List.of());
                 members.add(new Member(node.name(), calls, calls.describe()));
+                wasEmpty &= calls.isEmpty();
+                isRestoring |= calls.isRestoring();
             } catch (final IOException e) {
                 throw new CommandFailure(
                         ExitCode.CANNOT_CONNECT,
@@ -70,6 +75,42 @@ final class Destination implements AutoCloseable {
                         e);
             }
         }
+    }
+
+    /**
+     * Makes the members refuse clients if the cluster has nothing of its own to serve: it is empty, or an earlier restore has not ended.
+     *
+     * @return whether they refuse them
+     */
+    boolean refuseClientsIfNew() throws IOException {
+        if (wasEmpty || isRestoring) {
+            setRestoring(true);
+        }
+        return isRestoring;
+    }
+
+    /** After a restore that has written nothing. What an earlier one has left incomplete stays hidden. */
+    void serveClientsIfEmpty() throws IOException {
+        if (wasEmpty) {
+            serveClients();
+        }
+    }
+
+    void serveClients() throws IOException {
+        if (isRestoring) {
+            setRestoring(false);
+        }
+    }
+
+    private void setRestoring(final boolean value) throws IOException {
+        for (final Member member : members) {
+            try {
+                member.calls.setRestoring(value);
+            } catch (final IOException e) {
+                throw new IOException(member.name + " cannot note the state of the restore: " + e.getMessage(), e);
+            }
+        }
+        isRestoring = value;
     }
 
     /** {@return each member's description of itself} */

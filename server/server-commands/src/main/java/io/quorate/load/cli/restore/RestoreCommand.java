@@ -208,10 +208,21 @@ public final class RestoreCommand implements Callable<Integer> {
         final ProgressPrinter progress = new ProgressPrinter(this::sayOnStderr);
         final Preflight preflight =
                 new Preflight(from.rules().acceptsLoss(), from.rules().doubtful(), isDryRun, this::say, progress);
-        final OptionalLong totalCount = check(sources, destination, preflight);
         if (isDryRun || destination == null) {
+            check(sources, destination, preflight);
             say("dry run: nothing was written");
             return ExitCode.OK;
+        }
+        // Before the checks, which read all backups.
+        if (destination.refuseClientsIfNew()) {
+            say("the new cluster refuses clients while it is being restored");
+        }
+        final OptionalLong totalCount;
+        try {
+            totalCount = check(sources, destination, preflight);
+        } catch (final CommandFailure refusal) {
+            destination.serveClientsIfEmpty();
+            throw refusal;
         }
         final double keysPerS = rate == null ? Double.POSITIVE_INFINITY : rate;
         final Checkpoint checkpoint = checkpointOf(sources, destination, totalCount);
@@ -228,6 +239,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 preflight.checkReservedKeys(source, problem -> new CommandFailure(ExitCode.FAILED, problem));
             }
         }
+        destination.serveClients();
         say("restored " + Numbers.counted(destination.counts().restored(), "key") + " into "
                 + Numbers.counted(destination.descriptions().size(), "node")
                 + (earlierCount == 0 ? "" : ", after the " + earlierCount + " of an earlier run")

@@ -1,5 +1,7 @@
 package io.quorate.transport.grpc.internal.server;
 
+import java.io.UncheckedIOException;
+import io.quorate.proto.v1.SetRestoringRequest;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.quorate.internal.net.PeerText;
@@ -50,6 +52,8 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
                 .setHasAtomicKeys(records.hasAtomicKeys())
                 .setClockReset(origin.clockReset())
                 .setHasNoOpenClockReset(!records.hasOpenClockReset())
+                .setIsEmpty(node.entryCount() == 0)
+                .setIsRestoring(records.isRestoring())
                 .setMaxKeyBytes(config.maxKeyBytes())
                 .setMaxValueBytes(config.maxValueBytes())
                 .build());
@@ -81,6 +85,21 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
                         request.getRingEpoch(),
                         request.getFingerprint(),
                         refusal -> answer(observer, refusal, List.of()));
+    }
+
+    @Override
+    public void setRestoring(final SetRestoringRequest request, final StreamObserver<ImportResponse> observer) {
+        try {
+            records.setRestoring(request.getIsRestoring());
+        } catch (final UncheckedIOException e) {
+            answer(
+                    observer,
+                    new RecordImport.Refusal("it cannot write to its directory: " + e.getMessage(), true),
+                    List.of());
+            return;
+        }
+        LOG.info(request.getIsRestoring() ? "a restore begins, so clients are refused" : "clients are served again");
+        answer(observer, null, List.of());
     }
 
     /** Never throws: it may run on the thread that writes all stores. */
