@@ -2,7 +2,6 @@ package io.quorate;
 
 import io.quorate.error.ValidationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

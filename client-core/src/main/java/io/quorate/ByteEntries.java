@@ -1,10 +1,10 @@
 package io.quorate;
 
-import java.nio.charset.StandardCharsets;
-import io.quorate.error.BatchFailedException;
 import io.quorate.call.internal.BatchEntries;
 import io.quorate.call.internal.Values;
+import io.quorate.error.BatchFailedException;
 import io.quorate.error.QuorateException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -112,7 +112,9 @@ class ByteEntries<T> implements BatchEntries<T, List<KeyResult<T>>> {
     BatchFailedException failureOfWrites() {
         return BatchFailures.ofWrites(
                 "keys",
-                keys.stream().map(key -> new String(key, StandardCharsets.UTF_8)).toList(),
+                keys.stream()
+                        .map(key -> new String(key, StandardCharsets.UTF_8))
+                        .toList(),
                 results);
     }
 }

@@ -1,11 +1,11 @@
 package io.quorate;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.List;
 import io.quorate.error.BatchFailedException;
 import io.quorate.error.QuorateException;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.quorate;
 
-import io.quorate.error.LeaseLostException;
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.Faults;
 import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.LeaseHolder;
+import io.quorate.error.LeaseLostException;
 import io.quorate.error.QuorateException;
 import io.quorate.validation.KeyText;
 import java.util.Objects;

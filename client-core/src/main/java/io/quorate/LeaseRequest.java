@@ -1,12 +1,12 @@
 package io.quorate;
 
-import io.quorate.error.LeaseLostException;
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.DeliveryFuture;
 import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.engine.internal.atomic.LeaseWaiter;
 import io.quorate.engine.internal.atomic.OpenWork;
+import io.quorate.error.LeaseLostException;
 import io.quorate.error.LeaseNotAcquiredException;
 import io.quorate.error.QuorateException;
 import io.quorate.validation.KeyText;

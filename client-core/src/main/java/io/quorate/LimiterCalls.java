@@ -108,7 +108,10 @@ record LimiterCalls(AtomicCalls keys, WindowLimit limit, RateLimiter.Fallback fa
                 };
         try {
             return keys.beginForLimiter(
-                    counter, request, future, verdict -> counted(resultOf(allowance.onVerdict(counter, request, verdict))));
+                    counter,
+                    request,
+                    future,
+                    verdict -> counted(resultOf(allowance.onVerdict(counter, request, verdict))));
         } catch (final RuntimeException | Error e) {
             allowance.onFailure(request);
             throw e;

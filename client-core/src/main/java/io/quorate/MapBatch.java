@@ -2,9 +2,6 @@ package io.quorate;
 
 import io.quorate.call.internal.Values;
 import io.quorate.error.BatchFailedException;
-import io.quorate.error.ErrorDetails;
-import io.quorate.error.Outcome;
-import io.quorate.error.QuorateException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

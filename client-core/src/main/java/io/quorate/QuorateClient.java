@@ -1,8 +1,7 @@
 package io.quorate;
 
-import io.quorate.call.internal.CallFuture;
-import java.util.function.Function;
 import io.quorate.call.internal.BlockingCalls;
+import io.quorate.call.internal.CallFuture;
 import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.ClientAccess;
 import io.quorate.call.internal.Operands;
@@ -26,6 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * A client for a replicated key-value cluster. It places each key on a consistent-hash ring, sends requests straight to the key's N replicas,

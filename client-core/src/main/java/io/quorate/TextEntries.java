@@ -1,6 +1,5 @@
 package io.quorate;
 
-import java.util.List;
 import io.quorate.call.internal.BatchEntries;
 import io.quorate.call.internal.Values;
 import io.quorate.error.QuorateException;
@@ -9,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 

@@ -80,7 +80,10 @@ final class WorkUnderLease<T> {
         open.enter();
         try {
             Objects.requireNonNull(begin(lease), "the work has returned null: return a future of its end")
-                    .whenComplete((result, error) -> end(lease, () -> LeaseRequest.end(whole, result, error == null ? lease.lossDuringWork(result) : error)));
+                    .whenComplete((result, error) -> end(
+                            lease,
+                            () -> LeaseRequest.end(
+                                    whole, result, error == null ? lease.lossDuringWork(result) : error)));
         } catch (final Throwable error) {
             end(lease, () -> whole.reject(error));
         }

@@ -1,6 +1,5 @@
 package io.quorate;
 
-import io.quorate.error.BatchFailedException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.error.BatchFailedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
@@ -131,7 +131,8 @@ class BatchTest {
     }
 
     private static Map<String, KeyResult<PutResult>> resultsOfFailed(final CompletableFuture<?> batch) {
-        final Throwable error = assertThrows(CompletionException.class, batch::join).getCause();
+        final Throwable error =
+                assertThrows(CompletionException.class, batch::join).getCause();
         return KeyResult.mapOf(assertInstanceOf(BatchFailedException.class, error), PutResult.class);
     }
 
@@ -230,7 +231,8 @@ class BatchTest {
         final CompletableFuture<Map<String, KeyResult<PutResult>>> returned = new CompletableFuture<>();
         final AtomicBoolean interrupted = new AtomicBoolean();
         final Thread caller = new Thread(() -> {
-            returned.complete(KeyResult.mapOf(assertThrows(BatchFailedException.class, () -> client.putAll(entries(10))), PutResult.class));
+            returned.complete(KeyResult.mapOf(
+                    assertThrows(BatchFailedException.class, () -> client.putAll(entries(10))), PutResult.class));
             interrupted.set(Thread.currentThread().isInterrupted());
         });
         caller.start();

@@ -1,8 +1,6 @@
 package io.quorate.transport.grpc;
 
 import io.quorate.CallOptions;
-import io.quorate.KeyResult;
-import io.quorate.PutResult;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.bench.Clients;

@@ -57,7 +57,11 @@ final class RedisProcesses implements AutoCloseable {
     private void makeRing(final int replicationFactor) throws IOException, InterruptedException {
         try (Env env = new SystemEnv("benchmark")) {
             new RedisRing(members, RingConfig.DEFAULT.withReplicationFactor(replicationFactor), false, 1, env)
-                    .write(members, isDurable ? RedisDurability.CHECKED : RedisDurability.FORGETFUL, RedisTransportOptions.DEFAULT, env);
+                    .write(
+                            members,
+                            isDurable ? RedisDurability.CHECKED : RedisDurability.FORGETFUL,
+                            RedisTransportOptions.DEFAULT,
+                            env);
         }
     }
 

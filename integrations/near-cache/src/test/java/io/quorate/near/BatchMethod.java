@@ -1,6 +1,7 @@
 package io.quorate.near;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.quorate.AsyncAtomicKeys;
 import io.quorate.AsyncAtomicMap;
 import io.quorate.AsyncQuorateClient;

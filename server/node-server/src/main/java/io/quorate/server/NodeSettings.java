@@ -1,7 +1,5 @@
 package io.quorate.server;
 
-import io.quorate.transport.grpc.internal.server.ListenAddress;
-import java.io.IOException;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
@@ -15,6 +13,8 @@ import io.quorate.ringsource.RingSource;
 import io.quorate.ringsource.RingSources;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
 import io.quorate.transport.grpc.GrpcTls;
+import io.quorate.transport.grpc.internal.server.ListenAddress;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -212,8 +212,9 @@ record NodeSettings(
                     + " allowAnonymous()");
         }
         if (data == null && !inMemory) {
-            throw new IllegalArgumentException(reachable + "the node would lose its keys when it stops: name a directory"
-                    + " with data(), or accept that by inMemory()");
+            throw new IllegalArgumentException(
+                    reachable + "the node would lose its keys when it stops: name a directory"
+                            + " with data(), or accept that by inMemory()");
         }
     }
 

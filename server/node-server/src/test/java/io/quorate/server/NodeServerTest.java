@@ -325,7 +325,8 @@ class NodeServerTest {
         assertRefused(reachable + "asks for no login", node);
 
         // The missing certificate keeps this test off the network.
-        final String next = assertThrows(IllegalArgumentException.class, node.allowAnonymous(true)::start).getMessage();
+        final String next = assertThrows(IllegalArgumentException.class, node.allowAnonymous(true)::start)
+                .getMessage();
         assertTrue(next.contains("node.pem does not exist"), next);
     }
 

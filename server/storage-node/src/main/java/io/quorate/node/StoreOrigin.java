@@ -1,7 +1,7 @@
 package io.quorate.node;
 
-import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.BackupMark;
+import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.StoreRoster.Phase;

@@ -1,6 +1,5 @@
 package io.quorate.transport.grpc;
 
-import io.quorate.proto.v1.SetRestoringRequest;
 import com.google.protobuf.ByteString;
 import io.grpc.Deadline;
 import io.grpc.Status;
@@ -19,6 +18,7 @@ import io.quorate.proto.v1.ResetClockRequest;
 import io.quorate.proto.v1.RestoreGrpc;
 import io.quorate.proto.v1.ScanRequest;
 import io.quorate.proto.v1.ScanResponse;
+import io.quorate.proto.v1.SetRestoringRequest;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ring.StoreCondition;

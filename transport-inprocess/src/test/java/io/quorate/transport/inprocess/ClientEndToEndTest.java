@@ -1,6 +1,5 @@
 package io.quorate.transport.inprocess;
 
-import io.quorate.error.BatchFailedException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -15,6 +14,7 @@ import io.quorate.KeyResult;
 import io.quorate.PutResult;
 import io.quorate.QuorateClient;
 import io.quorate.engine.NodeStatus;
+import io.quorate.error.BatchFailedException;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.ValidationException;
 import java.time.Duration;
@@ -121,7 +121,9 @@ class ClientEndToEndTest {
 
     @Test
     void shouldAnswerPerKeyOfABatch() {
-        final Map<String, KeyResult<PutResult>> puts = KeyResult.mapOf(assertThrows(BatchFailedException.class, () -> client.putAll(Map.of("a", "1", "b", "2", "[", "3"))), PutResult.class);
+        final Map<String, KeyResult<PutResult>> puts = KeyResult.mapOf(
+                assertThrows(BatchFailedException.class, () -> client.putAll(Map.of("a", "1", "b", "2", "[", "3"))),
+                PutResult.class);
         assertTrue(puts.get("a").isOk());
         assertTrue(puts.get("b").isOk());
         assertInstanceOf(ValidationException.class, puts.get("[").error());

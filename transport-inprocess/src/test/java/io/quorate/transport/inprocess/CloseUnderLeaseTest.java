@@ -1,6 +1,5 @@
 package io.quorate.transport.inprocess;
 
-import io.quorate.error.BatchFailedException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.CallOptions;
 import io.quorate.QuorateClient;
+import io.quorate.error.BatchFailedException;
 import io.quorate.error.ClientClosedException;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.version.Version;
@@ -112,7 +112,10 @@ final class CloseUnderLeaseTest {
         client.close(Duration.ofMillis(100));
 
         assertThrows(ClientClosedException.class, () -> client.put("a", "1"));
-        assertInstanceOf(ClientClosedException.class, assertThrows(BatchFailedException.class, () -> client.putAll(Map.of("a", "1"))).getCause());
+        assertInstanceOf(
+                ClientClosedException.class,
+                assertThrows(BatchFailedException.class, () -> client.putAll(Map.of("a", "1")))
+                        .getCause());
         first.get();
         assertFalse(job.isDone() || isFree("job"));
     }

@@ -58,7 +58,8 @@ final class LeaseLossTest {
     void shouldFailTheFutureWhenTheLeaseIsLostBeforeTheStageEnds() {
         final CompletableFuture<String> job = keys.async().withLease("job", SHORT, HOUR, this::lose);
 
-        final Throwable error = assertThrows(CompletionException.class, job::join).getCause();
+        final Throwable error =
+                assertThrows(CompletionException.class, job::join).getCause();
 
         assertEquals("done", assertInstanceOf(LeaseLostException.class, error).result());
     }

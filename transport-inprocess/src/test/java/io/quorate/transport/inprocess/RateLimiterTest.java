@@ -65,7 +65,8 @@ final class RateLimiterTest {
             }
         }
 
-        keys.forEach(key -> assertEquals(300, client.atomic().get("quota/3600000ms/" + key).number()));
+        keys.forEach(key ->
+                assertEquals(300, client.atomic().get("quota/3600000ms/" + key).number()));
     }
 
     @Test

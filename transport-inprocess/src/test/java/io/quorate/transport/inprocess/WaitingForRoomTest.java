@@ -1,6 +1,5 @@
 package io.quorate.transport.inprocess;
 
-import io.quorate.error.BatchFailedException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,6 +10,7 @@ import io.quorate.CallOptions;
 import io.quorate.KeyResult;
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
+import io.quorate.error.BatchFailedException;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;

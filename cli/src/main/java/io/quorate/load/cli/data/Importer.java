@@ -1,13 +1,12 @@
 package io.quorate.load.cli.data;
 
-import java.util.concurrent.CompletionException;
-import io.quorate.error.BatchFailedException;
-import io.quorate.KeyResult;
 import io.quorate.AsyncAtomicKeys;
 import io.quorate.CallOptions;
 import io.quorate.GetResult;
+import io.quorate.KeyResult;
 import io.quorate.PutResult;
 import io.quorate.QuorateClient;
+import io.quorate.error.BatchFailedException;
 import io.quorate.load.cli.option.Numbers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 

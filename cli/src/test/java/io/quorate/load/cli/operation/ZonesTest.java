@@ -104,7 +104,8 @@ final class ZonesTest {
                 + servers.stream().limit(3).map(TestRedis::address).collect(Collectors.joining(",")) + "?timeout=20s";
         final String target = "--target=" + url;
         final String added = servers.get(3).address();
-        Cli.run("redis", "init", "--durability=forgetful", target, "--zones=x,y,z").expect(0, "a member");
+        Cli.run("redis", "init", "--durability=forgetful", target, "--zones=x,y,z")
+                .expect(0, "a member");
         Cli.run("redis", "add", target, "--dry-run", added).expect(0, "give a zone to " + added);
         Cli.run("ring", target).expect(0, "members  3.*zones    every key survives");
         try (QuorateClient client = QuorateClient.connect(url)) {

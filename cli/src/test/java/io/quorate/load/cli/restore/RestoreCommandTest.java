@@ -1,6 +1,5 @@
 package io.quorate.load.cli.restore;
 
-import io.quorate.node.RecordImport;
 import static io.quorate.load.cli.restore.TestRecords.many;
 import static io.quorate.load.cli.restore.TestRecords.tombstone;
 import static io.quorate.load.cli.restore.TestRecords.value;
@@ -15,6 +14,7 @@ import io.quorate.node.DiskEngines;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerEntry;
+import io.quorate.node.RecordImport;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
@@ -410,7 +410,9 @@ class RestoreCommandTest {
 
     @Test
     void shouldKeepServingWhenTheClusterHasKeysOrTheBackupsAreRefused() throws Exception {
-        assertEquals(ExitCode.USAGE, run(line -> {}, cluster, backup(ofThree(0), RECORDS)).exitCode());
+        assertEquals(
+                ExitCode.USAGE,
+                run(line -> {}, cluster, backup(ofThree(0), RECORDS)).exitCode());
         Cli.run("put", cluster.target(), "--timeout=30s", "own", "v").expect(ExitCode.OK, "put version");
 
         final Cli.Result merged = run(line -> {}, cluster, backup(config(members("m", 1), 0), RECORDS));

@@ -228,10 +228,7 @@ public final class LeaseHolder {
         if (!calls.isRunning()) {
             lose("the client was closed");
         } else if (!isHeld()) {
-            lose(
-                    isSuspended()
-                            ? "every stage that should receive it was skipped"
-                            : LAPSED);
+            lose(isSuspended() ? "every stage that should receive it was skipped" : LAPSED);
         } else if (isSuspended()) {
             checkAfter(ttlNs / RETRY_SHARE);
         } else if (dueInNs > 0) {

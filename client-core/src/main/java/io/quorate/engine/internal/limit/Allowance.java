@@ -104,7 +104,8 @@ public final class Allowance {
         return nowNs - earliestEndNs < TimeUnit.MILLISECONDS.toNanos(limit.windowMs()) ? used : 0;
     }
 
-    public synchronized PermitDecision onVerdict(final byte[] atomicKey, final PermitRequest request, final Verdict verdict) {
+    public synchronized PermitDecision onVerdict(
+            final byte[] atomicKey, final PermitRequest request, final Verdict verdict) {
         endRefill(request);
         final long nowNs = env.nowNs();
         final Entry counter = Objects.requireNonNull(verdict.after());

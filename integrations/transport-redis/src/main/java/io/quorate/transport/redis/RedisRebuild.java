@@ -223,7 +223,8 @@ public final class RedisRebuild {
         final List<Server> lost = new ArrayList<>();
         final List<String> missing = new ArrayList<>(survey.problems());
         final List<Server> staying = survey.servers().stream()
-                .filter(server -> server.address().equals(newest.addressOf(server.node().name())))
+                .filter(server ->
+                        server.address().equals(newest.addressOf(server.node().name())))
                 .toList();
         for (final Server server : survey.servers()) {
             final boolean isNewcomer = !staying.contains(server);

@@ -166,7 +166,8 @@ public final class RedisRing {
             server.refuseIf(lostVote(server, given, known));
         }
         final boolean mustKeepWrites = linearizablePuts
-                || !acceptsLoss(known.stream().filter(server -> !isNew(server.marker())).toList());
+                || !acceptsLoss(
+                        known.stream().filter(server -> !isNew(server.marker())).toList());
         for (final Server server : fresh) {
             server.refuseIf(unfitForNewStore(server.info(), mustKeepWrites, durability));
         }

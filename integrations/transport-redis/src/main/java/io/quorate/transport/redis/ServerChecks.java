@@ -101,8 +101,7 @@ final class ServerChecks {
     /** How a server may lose acknowledged writes; null if it keeps them. */
     static @Nullable String riskOfLoss(final RedisInfo info) {
         if (!isDurable(info)) {
-            return "it may lose acknowledged writes in a crash (" + info.persistence()
-                    + "): " + ALWAYS;
+            return "it may lose acknowledged writes in a crash (" + info.persistence() + "): " + ALWAYS;
         }
         return hasReplicas(info)
                 ? "it has replicas of its own, and a failover to one of them would lose acknowledged writes: remove"

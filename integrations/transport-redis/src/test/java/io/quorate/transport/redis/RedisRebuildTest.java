@@ -1,18 +1,18 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisInfo;
-import io.quorate.testkit.internal.Poll;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.redis.RedisInfo;
 import io.quorate.redis.TestRedis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaListener;
@@ -57,7 +57,8 @@ class RedisRebuildTest {
             servers.add(TestRedis.start(options));
             members.add(NodeDescriptor.of(servers.get(i).address()));
         }
-        new RedisRing(members, RingConfig.DEFAULT, false, 1, env).write(members, RedisDurability.FORGETFUL, OPTIONS, env);
+        new RedisRing(members, RingConfig.DEFAULT, false, 1, env)
+                .write(members, RedisDurability.FORGETFUL, OPTIONS, env);
     }
 
     private void rebuild(final Map<String, String> moved, final boolean acceptLoss) throws Exception {

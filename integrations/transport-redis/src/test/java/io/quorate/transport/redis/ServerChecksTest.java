@@ -1,8 +1,8 @@
 package io.quorate.transport.redis;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.redis.RedisConnection;
 import io.quorate.redis.RedisFailure;
@@ -45,7 +45,8 @@ class ServerChecksTest {
         final String valkey = INFO + "valkey_version:9.1.0\r\nio_threads_active:0\r\n";
         final String threaded = valkey + "used_active_time_io_thread_1:0.000000\r\n";
 
-        assertTrue(String.valueOf(ServerChecks.problem(RedisInfo.parse(threaded))).endsWith("set io-threads 1"));
+        assertTrue(
+                String.valueOf(ServerChecks.problem(RedisInfo.parse(threaded))).endsWith("set io-threads 1"));
         assertNull(ServerChecks.problem(RedisInfo.parse(valkey)));
         assertNull(ServerChecks.problem(RedisInfo.parse(threaded.replace("9.1.0", "9.0.3"))));
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import io.quorate.AsyncQuorateClient;
 import io.quorate.CallOptions;
 import io.quorate.KeyResult;
+import io.quorate.error.BatchFailedException;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.MetricsView;
@@ -109,7 +110,11 @@ final class BatchAsSinglesTest {
                 };
         return KEYS.stream()
                 .<CompletableFuture<?>>map(
-                        key -> all.thenApply(results -> results.get(key).orElseThrow()))
+                        key -> all.handle((results, error) -> (error instanceof BatchFailedException failed
+                                        ? KeyResult.mapOf(failed, Object.class)
+                                        : all.join())
+                                .get(key)
+                                .orElseThrow()))
                 .toList();
     }
 

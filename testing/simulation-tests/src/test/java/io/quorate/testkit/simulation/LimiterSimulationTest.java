@@ -1,7 +1,5 @@
 package io.quorate.testkit.simulation;
 
-import java.util.Objects;
-import io.quorate.engine.internal.atomic.PermitReturns;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -11,6 +9,7 @@ import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.atomic.PermitReturns;
 import io.quorate.engine.internal.atomic.RefusalCheck;
 import io.quorate.engine.internal.limit.Allowance;
 import io.quorate.engine.internal.limit.PermitDecision;
@@ -26,6 +25,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;

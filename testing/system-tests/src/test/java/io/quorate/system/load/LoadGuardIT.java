@@ -149,7 +149,8 @@ class LoadGuardIT {
                 TestRedis third = TestRedis.start("--maxmemory", "20mb")) {
             final String target =
                     "quorate+redis://" + String.join(",", first.address(), second.address(), third.address());
-            Cli.run("redis", "init", "--durability=forgetful", "--target=" + target).expect(0, "");
+            Cli.run("redis", "init", "--durability=forgetful", "--target=" + target)
+                    .expect(0, "");
             Cli.run("put", "--timeout=20s", "--target=" + target, "session", "mine")
                     .expect(0, "");
             final String pid = info(third, "process_id");

@@ -42,8 +42,9 @@ public final class DataOptions {
 
     @Option(
             names = "--in-memory",
-            description = "Allow a node that other machines can reach to run without --data, although all keys are lost if all"
-                    + " nodes stop.")
+            description =
+                    "Allow a node that other machines can reach to run without --data, although all keys are lost if all"
+                            + " nodes stop.")
     private boolean inMemory;
 
     @Option(

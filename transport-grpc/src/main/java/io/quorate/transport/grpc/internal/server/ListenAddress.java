@@ -1,12 +1,12 @@
 package io.quorate.transport.grpc.internal.server;
 
-import java.util.Arrays;
 import io.quorate.internal.net.PeerText;
 import io.quorate.ring.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Arrays;
 
 /**
  * The address that a server listens on: an unresolved host, and a port (0 picks a free one).

@@ -1,7 +1,5 @@
 package io.quorate.transport.grpc.internal.server;
 
-import java.io.UncheckedIOException;
-import io.quorate.proto.v1.SetRestoringRequest;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.quorate.internal.net.PeerText;
@@ -16,6 +14,8 @@ import io.quorate.proto.v1.ImportRequest;
 import io.quorate.proto.v1.ImportResponse;
 import io.quorate.proto.v1.ResetClockRequest;
 import io.quorate.proto.v1.RestoreGrpc;
+import io.quorate.proto.v1.SetRestoringRequest;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

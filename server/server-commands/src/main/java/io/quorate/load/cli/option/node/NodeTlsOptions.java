@@ -61,8 +61,9 @@ public final class NodeTlsOptions {
 
     @Option(
             names = "--allow-anonymous",
-            description = "With --tls-cert, allow connections from other machines without --tls-client-ca or --access, although"
-                    + " anybody can then read and write all keys.")
+            description =
+                    "With --tls-cert, allow connections from other machines without --tls-client-ca or --access, although"
+                            + " anybody can then read and write all keys.")
     private boolean allowAnonymous;
 
     /** Sets what these options say; a usage error if they contradict each other. */
