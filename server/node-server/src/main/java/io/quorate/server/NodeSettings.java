@@ -13,7 +13,6 @@ import io.quorate.ringsource.RingSource;
 import io.quorate.ringsource.RingSources;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
 import io.quorate.transport.grpc.GrpcTls;
-import io.quorate.transport.grpc.internal.server.ListenAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -202,7 +201,7 @@ record NodeSettings(
             throw new IllegalArgumentException(
                     "allowAnonymous() is only for nodes with tls() that ask for no login: leave it out");
         }
-        if (!ListenAddress.parse(listen).isBeyondLoopback()) {
+        if (!options.listensBeyondLoopback()) {
             return;
         }
         final String reachable = "listen(" + listen + ") can be reached from other machines, and ";

@@ -5,6 +5,7 @@ import io.quorate.serving.internal.limits.ConnectionBudget;
 import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.grpc.internal.server.ListenAddress;
 import io.quorate.validation.OptionChecks;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -106,6 +107,17 @@ public final class GrpcNodeServerOptions {
      */
     public boolean allowNonLoopback() {
         return allowNonLoopback;
+    }
+
+    /**
+     * Whether other machines can reach the address to listen on. Blocks while it looks up the host.
+     *
+     * @return false if all addresses of the host are loopback addresses
+     * @throws IOException if the host is unknown
+     * @since 0.10.0
+     */
+    public boolean listensBeyondLoopback() throws IOException {
+        return listen.isBeyondLoopback();
     }
 
     /**
