@@ -177,7 +177,6 @@ public final class QuorumEngine implements Engine {
                 this::atomicWindowSize));
         this.overload = new Overload(env, metrics);
         this.listener = new GuardedListener(clientListener, metrics);
-
         this.shards =
                 new Shards(LentLoop.of(transport), slots, gate, window, limits.maxLingering(), env, metrics, listener);
 
