@@ -41,8 +41,6 @@ public interface BatchEntries<T, R> {
     /** Called when every index has succeeded or failed. */
     R result();
 
-    /** Called after {@link #result} for writes. Throws a {@link io.quorate.error.BatchFailedException} if a key has failed. */
-    default void checkWrites() {
-        throw new UnsupportedOperationException("these entries are only for reads");
-    }
+    /** Called after {@link #result} for writes. The entries of users throw a {@link io.quorate.error.BatchFailedException} if a key has failed. */
+    default void checkWrites() {}
 }
