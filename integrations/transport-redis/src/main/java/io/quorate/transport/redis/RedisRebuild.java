@@ -226,6 +226,9 @@ public final class RedisRebuild {
                 .filter(server ->
                         server.address().equals(newest.addressOf(server.node().name())))
                 .toList();
+        final List<Server> keeping = staying.stream()
+                .filter(server -> server.noVote(markers) == null)
+                .toList();
         for (final Server server : survey.servers()) {
             final boolean isNewcomer = !staying.contains(server);
             // Even with a copy of the old server's files: nobody knows what that one has acknowledged since.
@@ -238,8 +241,13 @@ public final class RedisRebuild {
             if (why.revocation() != null) {
                 server.revoke(why.revocation());
             }
-            final boolean mustKeepWrites =
-                    Placement.fingerprint(ring).linearizablePuts() || (isNewcomer && !RedisRing.acceptsLoss(staying));
+            // A server without a vote may have been reinstalled with Redis's defaults, so its settings do not show what
+            // the operator has accepted. But if none has a vote, as after a restart of all, there is nothing else to go
+            // by.
+            final boolean mustKeepWrites = Placement.fingerprint(ring).linearizablePuts()
+                    || (keeping.isEmpty()
+                            ? isNewcomer && !RedisRing.acceptsLoss(staying)
+                            : !RedisRing.acceptsLoss(keeping));
             server.refuseIf(RedisRing.unfitForNewStore(server.info(), mustKeepWrites, durability));
             lost.add(server);
             missing.add(server.address() + ": " + why.text());

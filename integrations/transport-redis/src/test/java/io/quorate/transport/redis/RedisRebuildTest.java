@@ -22,6 +22,7 @@ import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -246,6 +247,23 @@ class RedisRebuildTest {
                 () -> !ServerChecks.mayLackItsFirstLog(RedisInfo.parse(server.run("INFO", "persistence"))));
         assertEquals(
                 List.of(server.address() + ": a member"), ring.write(alone, RedisDurability.CHECKED, OPTIONS, env));
+    }
+
+    @Test
+    void shouldRefuseAReinstalledServerWhenOnlyItCanLoseWrites() throws Exception {
+        start("--appendonly", "yes", "--appendfsync", "always");
+        link(0).ask(store(1));
+        final TestRedis reinstalled = servers.get(2);
+        reinstalled.restartOn(Files.createDirectory(reinstalled.folder().resolve("empty")));
+
+        final String refusal =
+                assertThrows(IOException.class, () -> rebuild(Map.of(), false)).getMessage();
+
+        assertTrue(refusal.contains("appendfsync always"), refusal);
+        assertEquals("0", reinstalled.run("DBSIZE"));
+        new RedisRebuild(RingConfig.DEFAULT, 2, RedisDurability.FORGETFUL, OPTIONS, env)
+                .run(members, Map.of(), false, progress::add);
+        assertArrayEquals(VALUE, link(2).ask(TestRequest.read(KEY)).value());
     }
 
     @Test
