@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.store.InFlight;
 import io.quorate.ring.AtomicNames;
@@ -27,6 +28,13 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. <b>Guarantee.</b> The higher version wins, so records may be sent again.
  */
 public final class RecordImport {
+    /**
+     * What callers are told while {@link #isRestoring} holds.
+     *
+     * @since 0.10.0
+     */
+    public static final String RESTORE_REFUSAL = RestoreMark.REFUSAL;
+
     /** The largest number of records in one call. */
     public static final int MAX_RECORDS = 4_096;
 

@@ -28,6 +28,7 @@ public final class StoreOrigin {
     private final boolean isUnchangedBackup;
     private final boolean mayHavePurgedUnnoted;
     private final boolean isComplete;
+    private final boolean isRestoring;
     private final boolean predatesAtomicKeys;
 
     private StoreOrigin(final StoreFacts facts) {
@@ -37,6 +38,7 @@ public final class StoreOrigin {
         this.predatesAtomicKeys = text == null || StoreHistory.isStale(text, facts.bootCount());
         this.ring = StoredRing.ringOf(facts);
         this.servedRing = facts.recall(ServedEpoch.FACT);
+        this.isRestoring = RestoreMark.isIn(facts);
         this.lacksData = store != null && store.phase() != Phase.VOTED;
         this.awaitsVote = lacksData || (store != null && store.startCount() != facts.bootCount());
         // An older release updates only the fingerprint when the ring changes. The members are then those of an earlier
@@ -82,7 +84,7 @@ public final class StoreOrigin {
             }
         }
         kept.computeIfPresent(StoreHistory.FACT, (name, text) -> StoreHistory.ofBackup(text, facts.bootCount()));
-        kept.put(BackupMark.FACT, BackupMark.of(of(facts).isComplete && !RestoreMark.isIn(facts)));
+        kept.put(BackupMark.FACT, BackupMark.of(of(facts).isCompleteSource()));
         return kept;
     }
 
@@ -99,6 +101,16 @@ public final class StoreOrigin {
     /** {@return whether the store had all keys of its ring, as far as it knew} */
     public boolean isComplete() {
         return isComplete;
+    }
+
+    /**
+     * Like {@link #isComplete}, but false while a restore fills the store. It then has all that its peers have, but not all keys.
+     *
+     * @return whether a copy of the store can stand for its member
+     * @since 0.10.0
+     */
+    public boolean isCompleteSource() {
+        return isComplete && !isRestoring;
     }
 
     /** {@return whether the store is new or joining, so that a backup of it is worthless} */
@@ -125,7 +137,8 @@ public final class StoreOrigin {
     public boolean hasSameKeysAs(final StoreOrigin other) {
         return Objects.equals(servedRing, other.servedRing)
                 && Objects.equals(history(), other.history())
-                && isComplete == other.isComplete;
+                && isComplete == other.isComplete
+                && isRestoring == other.isRestoring;
     }
 
     /**

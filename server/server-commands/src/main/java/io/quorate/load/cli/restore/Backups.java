@@ -74,7 +74,7 @@ final class Backups implements AutoCloseable {
                             origin.history(),
                             Placements.fingerprintOf(ring),
                             placements.of(ring, folder.toString()),
-                            origin.isComplete()),
+                            origin.isCompleteSource()),
                     new Copy.Age(
                             label.time().toEpochMilli(),
                             label.isTimeExact(),

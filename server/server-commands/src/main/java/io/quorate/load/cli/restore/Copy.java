@@ -16,7 +16,7 @@ final class Copy {
      * Where the data comes from.
      *
      * @param history the id of the cluster's history; null if the release that wrote the data has none
-     * @param isComplete whether the store had all the keys that it owns in that ring
+     * @param isComplete whether the store had all the keys that it owns in that ring; false in a cluster whose restore has not ended
      */
     record Origin(
             String member,
@@ -100,6 +100,18 @@ final class Copy {
         final int rank = ring.rankOf(slot, memberIndex);
         final int formerRanks = ring.formerReplicas(slot);
         return hasOnlyFormerRanges && rank >= 0 && formerRanks != 0 && (formerRanks & (1 << rank)) == 0 ? -1 : rank;
+    }
+
+    /** {@return the same data, as a copy that vouches for no key} */
+    Copy asIncomplete() {
+        final Copy copy = new Copy(
+                name,
+                identity,
+                new Origin(origin.member(), origin.history(), origin.fingerprint(), origin.ring(), false),
+                age,
+                records);
+        copy.hasOnlyFormerRanges = hasOnlyFormerRanges;
+        return copy;
     }
 
     /** For a member that still pulls the ranges that a change gives it. It counts only for those that it had before. */

@@ -2,7 +2,9 @@ package io.quorate.load.cli.restore;
 
 import io.quorate.load.cli.members.MemberFinder;
 import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
 import io.quorate.node.PeerEntry;
+import io.quorate.node.RecordImport;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
 import java.io.IOException;
@@ -87,6 +89,9 @@ public final class NodeScan implements AutoCloseable {
                 throw new CommandFailure(e.exitCode(), String.join("; ", states), e);
             }
             throw new IOException(String.join("; ", states), e);
+        }
+        if (RunningCluster.isBeingRestored(found)) {
+            throw new CommandFailure(ExitCode.FAILED, RecordImport.RESTORE_REFUSAL);
         }
         if (first == null) {
             first = found;

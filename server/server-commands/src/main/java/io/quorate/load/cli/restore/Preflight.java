@@ -188,6 +188,15 @@ final class Preflight {
         return survey.restoredCount;
     }
 
+    /** Checks a running cluster, which is not read in advance. */
+    void checkCluster(final Source source) {
+        if (!acceptsLoss && RunningCluster.isBeingRestored(source)) {
+            throw refusal("the cluster of " + RunningCluster.OPTION + " is being restored, so it lacks keys: complete"
+                    + " that restore first, or add --accept-loss to take what it has");
+        }
+        checkCoverage(source);
+    }
+
     /** Prints how many copies cover each range, and refuses gaps unless the loss is accepted. */
     void checkCoverage(final Source source) {
         final Coverage coverage = new Coverage(source);

@@ -252,7 +252,7 @@ public final class RestoreCommand implements Callable<Integer> {
             final List<Source> sources, final @Nullable Destination destination, final Preflight preflight)
             throws IOException {
         if (from.folders().isEmpty()) {
-            sources.forEach(preflight::checkCoverage);
+            sources.forEach(preflight::checkCluster);
             if (destination != null) {
                 preflight.checkRepetition(sources.get(0), destination.descriptions());
             }

@@ -65,6 +65,7 @@ final class RunningCluster {
         final List<RingState> reportedRings = new ArrayList<>(List.of(state));
         final Set<Order> orders = EnumSet.noneOf(Order.class);
         final Map<String, MemberAnswer> answers = nodes.find(ring.nodes());
+        boolean isRestoring = false;
         for (final NodeDescriptor member : ring.nodes()) {
             try {
                 final MemberAnswer.Found found =
@@ -77,6 +78,7 @@ final class RunningCluster {
                 final RestoreCalls.Page first = calls.scan(FIRST, 1);
                 // A StorageNode without a StoreSync tells nothing of its cluster either.
                 final boolean predatesAtomicKeys = cluster == null && calls.isOfFirstRelease();
+                isRestoring |= !predatesAtomicKeys && calls.isRestoring();
                 byte[] next = first.next();
                 // Skip keys with reserved names: an older release gives them other tokens, so they do not reveal the
                 // order.
@@ -117,6 +119,11 @@ final class RunningCluster {
         if (copies.isEmpty()) {
             throw new CommandFailure(ExitCode.CANNOT_CONNECT, "no node of " + option + " can be read");
         }
+        if (isRestoring) {
+            // One member's word counts for all: a member that was rebuilt meanwhile lacks the same keys, but has no
+            // mark.
+            copies.replaceAll(Copy::asIncomplete);
+        }
         if (orders.size() > 1) {
             throw new CommandFailure(
                     ExitCode.USAGE,
@@ -125,6 +132,11 @@ final class RunningCluster {
         }
         return new Source(
                 copies, orders.contains(Order.KEYS) ? Order.KEYS : Order.RING, writeQuorum.applyAsInt(reportedRings));
+    }
+
+    /** Whether a cluster that {@link #read} has returned lacks keys because a restore into it has not ended. */
+    static boolean isBeingRestored(final Source cluster) {
+        return cluster.copies().stream().anyMatch(copy -> !copy.origin().isComplete());
     }
 
     /**

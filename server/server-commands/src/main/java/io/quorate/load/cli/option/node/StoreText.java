@@ -35,7 +35,7 @@ public final class StoreText {
     }
 
     private static String completeness(final StoreLabel label) {
-        if (!label.origin().isComplete()) {
+        if (!label.origin().isCompleteSource()) {
             return "incomplete: it lacks keys of that ring";
         }
         return label.isBackup() && label.origin().ring() == null
