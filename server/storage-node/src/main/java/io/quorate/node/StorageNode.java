@@ -94,6 +94,9 @@ public final class StorageNode implements AutoCloseable {
         this.ring = new NodeRing(config, engine.facts(), env.wallMs());
         this.store = new LocalStore(config, engine, env, this::writeUnchecked);
         this.restoreMark = new RestoreMark(engine.facts());
+        if (restoreMark.isSet()) {
+            LOG.warn("{} refuses clients: {}", config.selfName(), RestoreMark.REFUSAL);
+        }
         this.held = new HeldRequests(env);
         this.queues = new KeyQueues(held, engine.syncsInOrder());
         this.feeds = new ChangeFeeds(held, store.ballots(), env::random);

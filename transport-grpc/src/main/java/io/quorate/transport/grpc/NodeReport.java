@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param condition whether its store is stalled or damaged; null if it does not tell, as before 0.9.0
  * @param repairAge how long ago it was last known to have every write; null if it does not tell, as before 0.9.0
  * @param limits which writes it takes; null if it does not tell, as up to 0.9.0
+ * @param isRestoring whether it refuses clients until a restore has ended
  */
 public record NodeReport(
         NodeCommits.Build build,
@@ -38,11 +39,12 @@ public record NodeReport(
         long maxBehindMs,
         @Nullable StoreCondition condition,
         @Nullable RepairAge repairAge,
-        @Nullable Limits limits) {
+        @Nullable Limits limits,
+        boolean isRestoring) {
 
     /** Of a node that does not answer. */
     public static final NodeReport UNKNOWN =
-            new NodeReport(NodeCommits.Build.UNKNOWN, 0, Long.MAX_VALUE, null, null, null);
+            new NodeReport(NodeCommits.Build.UNKNOWN, 0, Long.MAX_VALUE, null, null, null, false);
 
     /**
      * Which writes a node takes.
@@ -103,7 +105,8 @@ public record NodeReport(
                                     told.getLimits().getMaxKeyBytes(),
                                     told.getLimits().getMaxValueBytes(),
                                     told.getLimits().getRefusesAtomicKeys())
-                            : null);
+                            : null,
+                    told.getIsRestoring());
         } catch (final ExecutionException e) {
             return UNKNOWN;
         }

@@ -103,6 +103,10 @@ record MemberView(
         return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).limits();
     }
 
+    boolean isRestoring(final NodeStatus node) {
+        return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).isRestoring();
+    }
+
     /** A member that does not tell has no known fault. */
     StoreCondition knownFaultsOf(final NodeStatus node) {
         return Objects.requireNonNullElse(conditionOf(node), StoreCondition.SOUND);

@@ -19,6 +19,7 @@ import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.option.TransportKind;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.RecordImport;
 import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.StoreCondition;
@@ -206,6 +207,9 @@ public final class RingCommand implements Callable<Integer> {
             }
             if (faults.isDamaged()) {
                 out.println("damaged  " + node.name() + "  " + faults.damage());
+            }
+            if (members.isRestoring(node)) {
+                out.println("restore  " + node.name() + "  refuses clients: " + RecordImport.RESTORE_REFUSAL);
             }
             final RepairAge repair = members.repairAgeOf(node);
             if (repair != null && repair.isBehind()) {

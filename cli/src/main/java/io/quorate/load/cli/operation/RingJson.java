@@ -92,6 +92,7 @@ final class RingJson {
         final Limits limits = view.limitsOf(node);
         member.addProperty("maxKeyBytes", limits == null ? null : limits.maxKeyBytes());
         member.addProperty("maxValueBytes", limits == null ? null : limits.maxValueBytes());
+        member.addProperty("restoring", view.isRestoring(node));
         return member;
     }
 

@@ -34,7 +34,7 @@ final class StopCheckTest {
     }
 
     private static NodeReport report(final StoreCondition condition, final Limits limits) {
-        return new NodeReport(new NodeCommits.Build(null, 8), 0, Long.MAX_VALUE, condition, null, limits);
+        return new NodeReport(new NodeCommits.Build(null, 8), 0, Long.MAX_VALUE, condition, null, limits, false);
     }
 
     private static StopVerdict verdict(

@@ -422,6 +422,63 @@ class RestoreCommandTest {
     }
 
     @Test
+    void shouldRefuseADirectoryWhenItsOwnRestoreHasNotEnded() throws Exception {
+        final NodeConfig config = config(members("m", 1), 0);
+        final Path data = temp.resolve("half");
+        final DiskOptions options = new DiskOptions(SyncMode.NONE, DiskOptions.LEAST_MEMORY_BYTES, problem -> {});
+        final SystemEnv env = new SystemEnv("test");
+        try (StorageNode node = new StorageNode(config, DiskEngines.find().open(data, config, options, env), env)) {
+            TestRecords.plant(node, RECORDS);
+            new RecordImport(node).setRestoring(true);
+        }
+
+        assertSays(refused(ExitCode.USAGE, "were incomplete", data.toString()), "incomplete: it lacks keys");
+
+        restore("--accept-loss", data.toString());
+        cluster.assertHolds(RECORDS);
+    }
+
+    @Test
+    void shouldRefuseARunningSourceWhenOneOfItsMembersIsBeingRestored() throws Exception {
+        try (MemoryCluster half = new MemoryCluster(3)) {
+            half.fill(RECORDS);
+            new RecordImport(half.node(1)).setRestoring(true);
+
+            refused(ExitCode.USAGE, "--from is being restored", "--from=" + half.name(0));
+
+            restore("--accept-loss", "--from=" + half.name(0));
+            cluster.assertHolds(RECORDS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keys", "export", "delete --prefix k --yes"})
+    void shouldListNoKeysWhenTheClusterIsBeingRestored(final String command) throws Exception {
+        cluster.fill(RECORDS);
+        IntStream.range(0, 4).forEach(number -> new RecordImport(cluster.node(number)).setRestoring(true));
+
+        final Cli.Result result = Cli.run((command + " " + cluster.target()).split(" ", -1));
+
+        assertEquals(ExitCode.FAILED, result.exitCode(), result::toString);
+        assertSays(result, "this cluster is being restored");
+        // An export has begun with its header.
+        assertEquals(command.equals("export") ? 1 : 0, result.out().lines().count(), result::toString);
+        cluster.assertHolds(RECORDS);
+    }
+
+    @Test
+    void shouldNameAMemberInTheRingWhenItIsBeingRestored() {
+        new RecordImport(cluster.node(1)).setRestoring(true);
+
+        final Cli.Result ring = Cli.run("ring", cluster.target(), "--wait-healthy=30s");
+
+        assertEquals(ExitCode.OK, ring.exitCode(), ring::toString);
+        assertSays(ring, "restore  " + cluster.name(1) + "  refuses clients");
+        assertFalse(ring.out().contains("restore  " + cluster.name(0)), ring::toString);
+        assertSays(Cli.run("ring", cluster.target(), "--json"), "\"restoring\":true");
+    }
+
+    @Test
     void shouldStillRefuseClientsWhenANodeRestartsDuringARestore() throws Exception {
         final NodeConfig config = ofThree(0);
         final DiskOptions options = new DiskOptions(SyncMode.NONE, DiskOptions.LEAST_MEMORY_BYTES, problem -> {});

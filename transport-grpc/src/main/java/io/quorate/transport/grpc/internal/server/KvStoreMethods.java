@@ -7,6 +7,7 @@ import io.quorate.internal.files.BuildCommit;
 import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
+import io.quorate.node.RecordImport;
 import io.quorate.node.StorageNode;
 import io.quorate.proto.kvstore.GetRequest;
 import io.quorate.proto.kvstore.GetResponse;
@@ -196,6 +197,7 @@ public final class KvStoreMethods {
                     .setMaxBehindMs(storage.maxBehindMs())
                     .setCondition(ConditionMessages.of(storage.condition()))
                     .setRepairAge(ConditionMessages.of(storage.repairAge()))
+                    .setIsRestoring(new RecordImport(storage).isRestoring())
                     .setLimits(NodeLimits.newBuilder()
                             .setMaxKeyBytes(storage.config().maxKeyBytes())
                             .setMaxValueBytes(storage.config().maxValueBytes())
