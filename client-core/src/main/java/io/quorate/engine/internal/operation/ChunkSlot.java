@@ -46,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>before any send: a key that moves to other members, or has too few healthy replicas.
  * </ul>
  *
- * <p>Writes first read their {@link ChunkVersions}, and are then stored together. A key that gets too few versions in time is handed over, and
- * begins anew.
+ * <p>Writes first read their {@link ChunkVersions}, and are then stored together. A key that gets too few versions in time is handed over with
+ * its reads.
  *
  * <p>The ends of the chunk's sends still arrive here, and are passed on. A send's id has the key's position in place
  * of an attempt number. The chunk is decided when it has no undecided key, and retires when its last send has ended.
@@ -257,13 +257,15 @@ public final class ChunkSlot extends SendingSlot {
 
     /** Ends the first phase of writes. */
     private void storeAll() {
-        versions.clear();
         final long wallUs = setup.versions().wallUs();
         for (int key = 0; key < weight; key++) {
-            if (answer.isUndecided(key) && !versions.tryStamp(key, setup.versions(), wallUs, keys)) {
+            if (answer.isUndecided(key) && !versions.isKnown(key)) {
+                handOver(key, Decision.NONE);
+            } else if (answer.isUndecided(key) && !versions.tryStamp(key, setup.versions(), wallUs, keys)) {
                 handOverUnsent(key);
             }
         }
+        versions.end();
         hasStragglerLimit = false;
         if (!answer.tryAllowSends()) {
             handOverAll(Decision.CANCELLED);
@@ -308,7 +310,7 @@ public final class ChunkSlot extends SendingSlot {
 
     /** Sends what {@link #request} holds to every replica. */
     private void send(final int place, final long nowNs) {
-        final int key = keyAt(place);
+        final int key = ChunkVersions.keyAt(place);
         final int replicaCount = keys.ring().replicaCount();
         setup.identify(request, keys.ring().epoch());
         if (isTraced) {
@@ -338,10 +340,6 @@ public final class ChunkSlot extends SendingSlot {
         return Correlation.attempt(correlationId);
     }
 
-    private static int keyAt(final int place) {
-        return place % ChunkVersions.FIRST_PLACE;
-    }
-
     private static boolean isVersionRead(final int place) {
         return place >= ChunkVersions.FIRST_PLACE;
     }
@@ -369,14 +367,11 @@ public final class ChunkSlot extends SendingSlot {
     @Override
     protected void noteNotApplied(final long correlationId) {
         final int key = placeOf(correlationId);
-        if (isVersionRead(key)) {
-            return;
-        }
         final int replica = Correlation.replica(correlationId);
         sends.noteNotApplied(key, replica);
         final OperationSlot successor = awaiting(key, replica);
         if (successor != null) {
-            successor.noteNotApplied(Correlation.firstSend(successors[key], replica));
+            successor.noteNotApplied(Correlation.firstSend(successors[ChunkVersions.keyAt(key)], replica));
         }
     }
 
@@ -400,46 +395,44 @@ public final class ChunkSlot extends SendingSlot {
         takeReply(placeOf(correlationId), Correlation.replica(correlationId), false, reply);
     }
 
-    private void takeReply(final int key, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
-        if (isVersionRead(key)) {
-            takeVersion(key, replica, isStoreChecked, reply);
-        } else if (successors[key] != NO_SUCCESSOR || !tryCount(key, replica, isStoreChecked, reply)) {
-            final OperationSlot successor = claimAtSuccessor(key, replica);
-            if (successor != null) {
-                successor.onReply(Correlation.firstSend(successors[key], replica), reply);
-            }
+    private void takeReply(final int place, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
+        final int key = ChunkVersions.keyAt(place);
+        final boolean isTaken = isVersionRead(place)
+                ? !versions.isPassedOn(key) && tryCountVersion(place, replica, isStoreChecked, reply)
+                : successors[key] == NO_SUCCESSOR && tryCount(key, replica, isStoreChecked, reply);
+        final OperationSlot successor = isTaken ? null : claimAtSuccessor(key, replica);
+        if (successor != null) {
+            successor.onReply(Correlation.firstSend(successors[key], replica), reply);
         }
-        sends.end(key, replica);
+        sends.end(place, replica);
         afterEvent();
     }
 
-    private void takeVersion(
+    /** Returns false if the reply needs the key's machine. */
+    private boolean tryCountVersion(
             final int place, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
-        final int key = keyAt(place);
+        final int key = ChunkVersions.keyAt(place);
+        if (!admitsVote(key, replica, isStoreChecked, reply)) {
+            return !awaitsVersion(key);
+        }
+        final boolean completes = versions.isReading() && answer.isUndecided(key) && versions.add(key, replica, reply);
         try {
-            if (!admitsVote(key, replica, isStoreChecked, reply)) {
-                metrics.increment(Counter.FOREIGN_REPLIES);
-                doWithoutVersion(place, replica);
-                return;
-            }
-            if (versions.isReading() && answer.isUndecided(key) && versions.add(key, replica, reply)) {
+            if (completes) {
                 limitStragglers();
             }
             record(place, replica, keys.node(key, replica), false, reply);
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
         }
+        return true;
     }
 
-    /** Hands a key over at once if its other replicas cannot make up for one. */
-    private void doWithoutVersion(final int place, final int replica) {
-        final int key = keyAt(place);
-        if (versions.isReading()
+    /** Whether the key's reads were sent, and too few have been answered. */
+    private boolean awaitsVersion(final int key) {
+        return versions.isReading()
                 && answer.isUndecided(key)
-                && !versions.isPossibleWith(key, sends.open(place) & ~(1 << replica))) {
-            versions.giveUp();
-            handOverUnsent(key);
-        }
+                && !versions.isKnown(key)
+                && HandOver.isSent(sends, ChunkVersions.FIRST_PLACE + key);
     }
 
     private boolean admitsVote(
@@ -500,7 +493,7 @@ public final class ChunkSlot extends SendingSlot {
 
     private void record(
             final int place, final int replica, final Node node, final boolean isLate, final ReplicaReply reply) {
-        final int key = keyAt(place);
+        final int key = ChunkVersions.keyAt(place);
         final long replyNs = Math.max(0, shard.nowNs() - sentNsAt(place));
         if (!shard.traffic().isRepeat(node, replyNs)) {
             shard.traffic().replied(node, replyNs);
@@ -534,27 +527,26 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     private void takeFailure(
-            final int key, final int replica, final int fate, final int code, final @Nullable String detail) {
+            final int place, final int replica, final int fate, final int code, final @Nullable String detail) {
+        final int key = ChunkVersions.keyAt(place);
         final int end = QuorumMachine.fateOf(fate, code);
-        if (isVersionRead(key)) {
-            recordFailure(key, replica, end, code, detail);
-            doWithoutVersion(key, replica);
-        } else if (successors[key] == NO_SUCCESSOR
-                && (!answer.isUndecided(key) || canDoWithout(key, replica, end, code, detail))) {
-            recordFailure(key, replica, end, code, detail);
+        final boolean isOwn = isVersionRead(place) ? !versions.isPassedOn(key) : successors[key] == NO_SUCCESSOR;
+        final boolean matters = isVersionRead(place) ? awaitsVersion(key) : answer.isUndecided(key);
+        if (isOwn && (!matters || canDoWithout(place, replica, end, code, detail))) {
+            recordFailure(place, replica, end, code, detail);
         } else {
             final OperationSlot successor = claimAtSuccessor(key, replica);
             if (successor != null) {
                 successor.onFailure(Correlation.firstSend(successors[key], replica), fate, code, detail);
             }
         }
-        sends.end(key, replica);
+        sends.end(place, replica);
     }
 
     private void recordFailure(
             final int place, final int replica, final int end, final int code, final @Nullable String detail) {
         try {
-            final int key = keyAt(place);
+            final int key = ChunkVersions.keyAt(place);
             final Node node = keys.node(key, replica);
             node.failedInEpoch(keys.ring().epoch(), code);
             if (!isDecided && !isOut(node, code) && isVersionRead(place) == versions.isReading()) {
@@ -576,13 +568,14 @@ public final class ChunkSlot extends SendingSlot {
 
     /** Whether the key's machine would only wait after this failure: for the others, or for a connection to drain. */
     private boolean canDoWithout(
-            final int key, final int replica, final int fate, final int code, final @Nullable String detail) {
+            final int place, final int replica, final int fate, final int code, final @Nullable String detail) {
+        final int key = ChunkVersions.keyAt(place);
         final boolean waits = fate == QuorumMachine.NOT_YET || isOut(keys.node(key, replica), code);
-        final int others = (agreement.voters(key) | sends.open(key)) & ~(1 << replica);
+        final int others = (agreement.voters(key) | sends.open(place)) & ~(1 << replica);
         return waits
                 && fate != ReplicaListener.STALE_EPOCH
                 && keys.valueReplica(key) != replica
-                && agreement.isPossibleAmong(others)
+                && (isVersionRead(place) ? versions.isPossibleWith(key, others) : agreement.isPossibleAmong(others))
                 && sends.admitsFailure(keys.nodeIndex(key, replica), fate, code, detail);
     }
 
@@ -606,15 +599,16 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     /** The key's successor, if that waits for the chunk's send to a replica. */
-    private @Nullable OperationSlot awaiting(final int key, final int replica) {
-        final OperationSlot successor = successorOf(key);
+    private @Nullable OperationSlot awaiting(final int place, final int replica) {
+        final int key = ChunkVersions.keyAt(place);
+        final OperationSlot successor = isVersionRead(place) == versions.isPassedOn(key) ? successorOf(key) : null;
         return successor != null && successor.expects(Correlation.firstSend(successors[key], replica))
                 ? successor
                 : null;
     }
 
     private void handOverAll(final int verdict) {
-        versions.clear();
+        versions.end();
         if (permit.isQueued()) {
             permit.endWait();
             leaveWindow();
@@ -628,13 +622,17 @@ public final class ChunkSlot extends SendingSlot {
 
     /** Never throws. A {@code verdict} ends the successor at once. */
     private void handOver(final int key, final int verdict) {
+        final boolean isReading = awaitsVersion(key);
+        if (isReading) {
+            versions.giveUp();
+        }
         try {
             if (answer.isAgreed(key)) {
                 final OperationSlot slot = handOver.prepare(keys, sends, key, null);
                 adopt(key, slot);
                 HandOver.replay(slot, shard, keys, sends, agreement, permit, key);
             } else if (answer.isUndecided(key)) {
-                handOverUndecided(key, verdict);
+                handOverUndecided(key, isReading, verdict);
             }
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
@@ -645,12 +643,13 @@ public final class ChunkSlot extends SendingSlot {
         }
     }
 
-    private void handOverUndecided(final int key, final int verdict) {
+    private void handOverUndecided(final int key, final boolean isReading, final int verdict) {
         final Chunk.Successor caller = answer.newSuccessor(key);
         if (caller == null) {
             return;
         }
-        final OperationSlot slot = handOver.prepare(keys, sends, key, caller);
+        final OperationSlot slot =
+                handOver.prepare(keys, sends, isReading ? ChunkVersions.FIRST_PLACE + key : key, caller);
         if (!answer.tryHandOver(key)) {
             slot.giveUp();
             return;
@@ -661,7 +660,10 @@ public final class ChunkSlot extends SendingSlot {
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
         }
-        if (HandOver.isSent(sends, key)) {
+        if (isReading) {
+            versions.passOn(key);
+            HandOver.replayReads(slot, shard, keys, sends, versions, permit, key);
+        } else if (HandOver.isSent(sends, key)) {
             HandOver.replay(slot, shard, keys, sends, agreement, permit, key);
             if (verdict != Decision.NONE) {
                 slot.onAbandon(verdict);
@@ -706,6 +708,7 @@ public final class ChunkSlot extends SendingSlot {
             checkSendsAt(key);
             checkSendsAt(ChunkVersions.FIRST_PLACE + key);
             if (isDisowned) {
+                disown(ChunkVersions.FIRST_PLACE + key);
                 disown(key);
             } else if (isDue && answer.isUndecided(key)) {
                 handOver(key, Decision.NONE);
@@ -737,19 +740,20 @@ public final class ChunkSlot extends SendingSlot {
             takeFailure(place, replica, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_UNKNOWN, Shards.NOT_TAKEN);
         } else if (isOld
                 && !isNeeded(place, replica)
-                && keys.node(keyAt(place), replica).isSilent(shard.nowNs())) {
+                && keys.node(ChunkVersions.keyAt(place), replica).isSilent(shard.nowNs())) {
             // A client's close waits for the last send to end.
             fail(idOf(place, replica), ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, SILENT);
         }
     }
 
     /** Whether the end of a send can still decide its key. */
-    private boolean isNeeded(final int key, final int replica) {
-        if (isVersionRead(key)) {
-            return versions.isReading();
+    private boolean isNeeded(final int place, final int replica) {
+        final int key = ChunkVersions.keyAt(place);
+        final OperationSlot successor = awaiting(place, replica);
+        if (successor != null) {
+            return successor.state().decision() == Decision.NONE;
         }
-        final OperationSlot successor = awaiting(key, replica);
-        return successor == null ? answer.isUndecided(key) : successor.state().decision() == Decision.NONE;
+        return isVersionRead(place) ? awaitsVersion(key) : answer.isUndecided(key);
     }
 
     /** A key learns of a new ring by a refusal, like a single operation. */
@@ -779,22 +783,17 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     /** A successor has a lingering place of its own, and keeps its sends. Further ticks see when it lets them go. */
-    private void disown(final int key) {
-        final int versionRead = ChunkVersions.FIRST_PLACE + key;
-        for (int rest = sends.open(versionRead); rest != 0; rest &= rest - 1) {
-            if (sends.claim(versionRead, Integer.numberOfTrailingZeros(rest))) {
-                sends.end(versionRead, Integer.numberOfTrailingZeros(rest));
-            }
-        }
-        final int open = sends.open(key);
+    private void disown(final int place) {
+        final int key = ChunkVersions.keyAt(place);
+        final int open = sends.open(place);
         for (int rest = open; rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
-            if (awaiting(key, replica) == null && sends.claim(key, replica)) {
-                sends.end(key, replica);
-                noteDisowned(keys.node(key, replica), sends.sentNs(), shard.nowNs());
+            if (awaiting(place, replica) == null && sends.claim(place, replica)) {
+                sends.end(place, replica);
+                noteDisowned(keys.node(key, replica), sentNsAt(place), shard.nowNs());
             }
         }
-        if (sends.open(key) != open && successors[key] == NO_SUCCESSOR) {
+        if (place == key && sends.open(key) != open && successors[key] == NO_SUCCESSOR) {
             metrics.increment(Counter.DISOWNED);
             if (isTraced) {
                 traces[key].disowned();

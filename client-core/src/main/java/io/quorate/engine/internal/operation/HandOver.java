@@ -40,10 +40,12 @@ public final class HandOver {
     /**
      * Fills a slot for a key. Throws if there is no slot or no memory.
      *
+     * @param place of the sends that it continues, if there are any: the key's own, or those of its {@link ChunkVersions}
      * @param successor null if the key is decided, and only its late replies matter
      */
     OperationSlot prepare(
-            final ChunkKeys keys, final ChunkSends sends, final int key, final Chunk.@Nullable Successor successor) {
+            final ChunkKeys keys, final ChunkSends sends, final int place, final Chunk.@Nullable Successor successor) {
+        final int key = ChunkVersions.keyAt(place);
         final OperationSlot slot = slots.acquire();
         if (slot == null) {
             throw Admission.noSlot(slots.capacity());
@@ -54,7 +56,7 @@ public final class HandOver {
             } else {
                 slot.answerTo(successor.handler(), successor.attachment());
             }
-            fill(slot, keys, sends, key);
+            fill(slot, keys, sends, place);
             slot.describeUntraced(keys.operation(), successor == null ? 0 : keys.bytesOf(key));
             slot.open(
                     keys.areGets() ? protocol.get() : keys.lacksVersion(key) ? protocol.readingPut() : protocol.put(),
@@ -72,7 +74,8 @@ public final class HandOver {
         return sends.open(key) != 0;
     }
 
-    private void fill(final OperationSlot slot, final ChunkKeys keys, final ChunkSends sends, final int key) {
+    private void fill(final OperationSlot slot, final ChunkKeys keys, final ChunkSends sends, final int place) {
+        final int key = ChunkVersions.keyAt(place);
         final Topology topology = keys.topology();
         final int ringSlot = keys.ringSlot(key);
         final int replicaCount = keys.ring().replicaCount(ringSlot);
@@ -80,8 +83,8 @@ public final class HandOver {
         keys.prepare(setup, slot.state(), slot.request(), replicaCount, !keys.lacksVersion(key));
         keys.copyTo(key, slot.request(), slot.state());
         setup.identify(slot.request(), keys.ring().epoch());
-        if (isSent(sends, key)) {
-            slot.request().requestId(sends.requestId(key));
+        if (isSent(sends, place)) {
+            slot.request().requestId(sends.requestId(place));
             slot.replicas(topology, ringSlot, areHealthy, sends.rosters());
             if (keys.isPlanned(key)) {
                 reads.planAsSent(slot.state(), replicaCount, keys.valueReplica(key), sends.sentNs());
@@ -104,18 +107,41 @@ public final class HandOver {
             final Permit ofChunk,
             final int key) {
         slot.replayStart(shard, keys.hash(key), sends.sentNs(), ofChunk);
-        for (int rest = sends.notApplied(key); rest != 0; rest &= rest - 1) {
+        replayEnds(slot, keys, sends, key, agreement.voters(key), agreement.replyOf(key));
+    }
+
+    /** The same for a write that is still reading its key's version. */
+    static void replayReads(
+            final OperationSlot slot,
+            final Shard shard,
+            final ChunkKeys keys,
+            final ChunkSends sends,
+            final ChunkVersions versions,
+            final Permit ofChunk,
+            final int key) {
+        slot.replayStart(shard, keys.hash(key), versions.sentNs(), ofChunk);
+        replayEnds(slot, keys, sends, ChunkVersions.FIRST_PLACE + key, versions.voters(key), versions.replyOf(key));
+    }
+
+    private static void replayEnds(
+            final OperationSlot slot,
+            final ChunkKeys keys,
+            final ChunkSends sends,
+            final int place,
+            final int voters,
+            final ReplyFields reply) {
+        final int key = ChunkVersions.keyAt(place);
+        for (int rest = sends.notApplied(place); rest != 0; rest &= rest - 1) {
             slot.state().surelyNotApplied(Integer.numberOfTrailingZeros(rest), 0);
         }
-        final ReplyFields reply = agreement.replyOf(key);
-        for (int rest = agreement.voters(key); rest != 0; rest &= rest - 1) {
+        for (int rest = voters; rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
             final ChunkSends.Peer peer = sends.peer(keys.nodeIndex(key, replica));
             reply.setNode(peer.storeHigh, peer.storeLow, keys.ring().epoch());
             slot.replayReply(replica, reply);
         }
         final int all = (1 << slot.replicaCount()) - 1;
-        for (int rest = all & ~agreement.voters(key) & ~sends.open(key); rest != 0; rest &= rest - 1) {
+        for (int rest = all & ~voters & ~sends.open(place); rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
             final ChunkSends.Peer peer = sends.peer(keys.nodeIndex(key, replica));
             if (slot.state().decision() == Decision.NONE) {

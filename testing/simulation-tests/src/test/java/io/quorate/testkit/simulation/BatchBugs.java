@@ -69,7 +69,7 @@ final class BatchBugs {
             bug(
                     "HAND_OVER_CHANGES_THE_VERSION",
                     seed("batchesAsSingles", 0),
-                    in("HandOver", "slot.request().requestId(sends.requestId(key));", "slot.stamp(0, 0);")),
+                    in("HandOver", "slot.request().requestId(sends.requestId(place));", "slot.stamp(0, 0);")),
             bug(
                     "HAND_OVER_TAKES_NEW_ROSTERS",
                     script(BatchScriptsTest.class, "shouldCountNoOldAckWhenARosterChangesBeforeTheHandOver"),
@@ -89,7 +89,7 @@ final class BatchBugs {
             bug(
                     "LOST_QUORUM_NOT_NOTICED",
                     seed("batchesAsSingles", 16),
-                    in("ChunkSlot", "&& agreement.isPossibleAmong(others)", "")),
+                    in("ChunkSlot", ": agreement.isPossibleAmong(others))", ": true)")),
             bug(
                     "LOST_VALUE_NOT_FETCHED",
                     seed("batchesAsSingles", 192),

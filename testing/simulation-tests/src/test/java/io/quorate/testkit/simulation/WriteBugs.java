@@ -119,7 +119,7 @@ final class WriteBugs {
             bug(
                     "BATCH_STORES_A_LATE_KEY",
                     script(WriteScriptsTest.class, "shouldStoreTheOtherKeysOfABatchSoonWhenOneVersionIsLate"),
-                    in("ChunkVersions", "!isKnown(key) || ", "")));
+                    in("ChunkSlot", "if (answer.isUndecided(key) && !versions.isKnown(key))", "if (false)")));
 
     private WriteBugs() {}
 }
