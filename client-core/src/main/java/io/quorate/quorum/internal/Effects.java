@@ -110,6 +110,11 @@ public interface Effects {
      */
     void wakeAt(long atNs);
 
+    /** {@return false if an overload leaves a write that has read its version too little time, so that its store would end in doubt} */
+    default boolean hasTimeToStore() {
+        return true;
+    }
+
     /**
      * Gives the operation a version, through {@link Write#version}. It is unique for this writer and above the given timestamp.
      *

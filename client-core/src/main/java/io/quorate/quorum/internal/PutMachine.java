@@ -149,7 +149,11 @@ public final class PutMachine implements QuorumMachine {
         if (!op.awaitAnswers(op.read, op.write.readKind, out)) {
             return;
         }
-        if (out.stamp(op.write.seenTimestamp, op.write.nodeWallMs)) {
+        if (!out.hasTimeToStore()) {
+            op.read.clear();
+            op.found.forgetReports();
+            op.decide(Decision.DEADLINE, out);
+        } else if (out.stamp(op.write.seenTimestamp, op.write.nodeWallMs)) {
             op.required = op.confirmCount;
             // An error must tell what the replicas have said to the store.
             op.found.forgetReports();

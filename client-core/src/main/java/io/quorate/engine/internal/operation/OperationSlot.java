@@ -40,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +91,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private final @Nullable ReplyTrace trace;
 
     private boolean isLingering;
+
+    /** Whether an overload has left a write the time to read its version, but not to store. */
+    private boolean isStoreShed;
 
     /** Whether the machine begins with sends that its chunk has made. */
     private boolean isReplaying;
@@ -261,6 +265,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         operation = newOperation;
         accountedBytes = newAccountedBytes;
         isLingering = false;
+        isStoreShed = false;
     }
 
     /** Hands the operation to its shard, and returns its id. If this throws, {@link #giveUp} must follow. */
@@ -565,13 +570,29 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     }
 
     @Override
+    public boolean hasTimeToStore() {
+        final long neededNs = permit.storeNs(state.nowNs());
+        isStoreShed = neededNs > 0 && request.finalDeadlineNs() - state.nowNs() < neededNs;
+        if (isStoreShed) {
+            permit.onStoreShed(request.finalDeadlineNs() - beginNs, state.nowNs());
+        }
+        return !isStoreShed;
+    }
+
+    @Override
     public boolean stamp(final long aboveTimestamp, final long nodeWallMs) {
-        if (!setup.versions().stamp(pending, aboveTimestamp, nodeWallMs)) {
+        // After a pause of this process, the nodes' clocks have gone on since they answered.
+        if (!setup.versions().stamp(pending, aboveTimestamp, nodeWallMs)
+                && (nodeWallMs == 0 || !setup.versions().stamp(pending, aboveTimestamp, nodeWallMs + elapsedMs()))) {
             return false;
         }
         state.write().version(pending.timestamp(), pending.writerId());
         permit.onVersionsRead(state.nowNs());
         return right.tryAllowWrite();
+    }
+
+    private long elapsedMs() {
+        return TimeUnit.NANOSECONDS.toMillis(env.nowNs() - beginNs);
     }
 
     private void leaveCallOrder() {
@@ -1136,12 +1157,12 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     @Override
     public boolean isQueued() {
-        return permit.isQueued();
+        return isStoreShed || permit.isQueued();
     }
 
     @Override
     public boolean isShed() {
-        return permit.isHeldBack() && state.decision() == Decision.DEADLINE;
+        return isStoreShed || (permit.isHeldBack() && state.decision() == Decision.DEADLINE);
     }
 
     @Override

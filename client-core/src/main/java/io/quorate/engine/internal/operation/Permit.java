@@ -195,6 +195,16 @@ final class Permit {
         flight.begin(nowNs, timeoutNs, keys, window.inFlight());
     }
 
+    /** The time that the store of a write needs after the read of its version; 0 without an overload. */
+    long storeNs(final long nowNs) {
+        return limit().nextPhaseNs(flight, nowNs);
+    }
+
+    /** A write has failed for lack of that time, so the overload lasts. */
+    void onStoreShed(final long timeoutNs, final long nowNs) {
+        limit().shedding().onFailure(timeoutNs, nowNs);
+    }
+
     /** Ends the read of versions, so that the two round trips of a write do not pass for one that has met a queue. */
     void onVersionsRead(final long nowNs) {
         flight.endPhase(nowNs);

@@ -38,8 +38,9 @@ final class WriteOrderSimulationTest {
 
     /** A slow recovery of the send window is only printed: it is the subject of other suites. */
     private static boolean hasWrongResult(final SimulationReport report) {
-        final boolean isWrong =
-                report.violations().stream().anyMatch(violation -> violation.rule() != Rule.NOT_RECOVERED);
+        final boolean isWrong = report.violations().stream()
+                .anyMatch(violation -> violation.rule() != Rule.NOT_RECOVERED
+                        || !violation.toString().contains("the last operation took"));
         if (!isWrong && !report.passed()) {
             System.out.println("seed " + report.options().seed() + ": " + report.violations());
         }

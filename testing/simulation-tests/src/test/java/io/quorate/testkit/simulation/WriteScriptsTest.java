@@ -208,6 +208,21 @@ final class WriteScriptsTest {
     }
 
     @Test
+    void shouldStoreWhenOnlyTheAgeOfTheRepliesMakesItsClockSeemTooFarAhead() {
+        try (ScriptedClient scripted = start(UnaryOperator.identity())) {
+            final Duration pause = Duration.ofMillis(20);
+            final Duration reported =
+                    Duration.ofMillis(-HybridLogicalClock.DEFAULT_MAX_AHEAD_MS).minus(pause.dividedBy(2));
+            scripted.client.async().put("k", "v");
+            scripted.env.advance(pause);
+
+            tellMajority(scripted, "k", 0, Version.NONE, reported);
+
+            assertEquals(1, stored(scripted, "k").size());
+        }
+    }
+
+    @Test
     void shouldKeepItsClockForOtherKeysWhenOneNodeVouchesForAVersionFromTheFuture() {
         try (ScriptedClient scripted = start(UnaryOperator.identity())) {
             scripted.client.async().put("k", "v");
@@ -314,6 +329,8 @@ final class WriteScriptsTest {
 
             assertEquals(1, stored(scripted, "a").size());
             assertEquals(List.of(), stored(scripted, "b"));
+            tell(scripted, 1, "b", 0, ahead(scripted, AHEAD), Duration.ZERO);
+            assertEquals(2, scripted.sends(0, "b").size(), "its reads go on");
         }
     }
 
