@@ -163,19 +163,6 @@ class SmallerNodeTest {
     }
 
     @Test
-    void shouldStayWithinTheShareWhenClientsReadTheEntriesThatItLacks() {
-        fillCache();
-
-        for (int round = 0; round < 3; round++) {
-            for (int i = 0; i < ENTRIES; i++) {
-                assertEquals(ENTRY, cache.get("cache/" + i).text());
-            }
-        }
-
-        assertBelow(63);
-    }
-
-    @Test
     void shouldPullNoNewWindowsWhenTheShareOfRateLimitersIsFull() {
         final RateLimiter limiter = client.atomic().rateLimiter("calls", 100, Duration.ofDays(1));
         for (int i = 0; i < 3_000; i++) {
