@@ -52,6 +52,8 @@ class QuorateTargetContractTest extends TargetContract {
                 "node",
                 "--listen=127.0.0.1:" + port,
                 "--warmup=0s",
+                // In memory, it would come back as another cluster, which its clients refuse.
+                "--data=" + logs.resolve("data-" + port),
                 "--replication-factor=1");
         return ServerProcess.start(port, command, logs.resolve("node.log"));
     }

@@ -8,9 +8,9 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,7 @@ final class ClusterChoice {
     /** Whether a member with a vote has told {@link #history}. */
     private boolean hasVoter;
     /** The members that have agreed in this history, until they are enough for a quorum. */
-    private final Set<String> witnesses = new HashSet<>();
+    private final Set<String> witnesses = new TreeSet<>();
 
     private boolean hadQuorum;
     /** Whether this history has had a ring of several members, which that of a stray node never has. */

@@ -1,6 +1,7 @@
 package io.quorate.system.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.Json;
@@ -83,11 +84,15 @@ class SecureClusterIT {
         try (NodeProcesses nodes = NodeProcesses.start(temp, arguments)) {
             final String target = "--target=" + nodes.target();
             final String ca = "--tls-ca=tls/ca.crt";
-            final Cli.Result ring = Program.run(temp, "ring", target, PATIENT, ca, "--wait-healthy=60s");
-            final Cli.Result put = Program.run(temp, "put", target, PATIENT, ca, "user/1", "Ada");
+            final String cert = "--tls-cert=tls/tls.crt";
+            final String key = "--tls-key=tls/tls.key";
+            final Cli.Result ring = Program.run(temp, "ring", target, PATIENT, ca, cert, key, "--wait-healthy=60s");
+            final Cli.Result put = Program.run(temp, "put", target, PATIENT, ca, cert, key, "user/1", "Ada");
+            final Cli.Result anonymous = Program.run(temp, "put", target, ca, "user/1", "Eve");
 
             assertEquals(0, ring.exitCode(), ring.toString());
             assertEquals(0, put.exitCode(), put.toString());
+            assertNotEquals(0, anonymous.exitCode(), anonymous.toString());
         }
     }
 
