@@ -24,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,12 +36,14 @@ final class BatchScriptsTest {
     private static final Duration SOON = Duration.ofMillis(30);
 
     /** So that a batch begins with its stores. {@link WriteScriptsTest} has the phase before them. */
-    private static final UnaryOperator<QuorateClientBuilder> IN_CLOCK_ORDER =
-            options -> options.writeOrder(WriteOrder.CLOCK);
+    private static QuorateClientBuilder inClockOrder(final QuorateClientBuilder options) {
+        return options.writeOrder(WriteOrder.CLOCK);
+    }
 
     @Test
     void shouldGiveOneVoteWhenTwoMembersHaveOneStore() {
-        try (ScriptedClient scripted = new ScriptedClient(3, replica -> replica == 2 ? 2 : 1, IN_CLOCK_ORDER)) {
+        try (ScriptedClient scripted =
+                new ScriptedClient(3, replica -> replica == 2 ? 2 : 1, BatchScriptsTest::inClockOrder)) {
             final CompletableFuture<?> batch = putAll(scripted, 2);
             for (final FakeReplica replica : scripted.replicas.subList(0, 2)) {
                 replica.openSends()
@@ -160,7 +161,7 @@ final class BatchScriptsTest {
     @Test
     void shouldRefuseANewBatchButFinishAnAdmittedOneWhenTheClientIsFull() {
         try (ScriptedClient scripted = new ScriptedClient(
-                3, replica -> 0, builder -> IN_CLOCK_ORDER.apply(builder).maxInFlight(15))) {
+                3, replica -> 0, builder -> inClockOrder(builder).maxInFlight(15))) {
             final CompletableFuture<?> both = CompletableFuture.allOf(putAll(scripted, 10), putAll(scripted, 10));
             assertTrue(putAll(scripted, 3).isDone());
             acknowledge(scripted, 15);
@@ -175,7 +176,7 @@ final class BatchScriptsTest {
     @Test
     void shouldBoundAndEndItsLingeringWhenAReplicaIsSilent() {
         try (ScriptedClient scripted = new ScriptedClient(
-                3, replica -> 0, builder -> IN_CLOCK_ORDER.apply(builder).maxLingering(25))) {
+                3, replica -> 0, builder -> inClockOrder(builder).maxLingering(25))) {
             for (int i = 0; i < 5; i++) {
                 final CompletableFuture<?> batch = putAll(scripted, 10);
                 acknowledge(scripted, 10);
@@ -203,7 +204,7 @@ final class BatchScriptsTest {
     }
 
     private static ScriptedClient start() {
-        return new ScriptedClient(3, replica -> 0, IN_CLOCK_ORDER);
+        return new ScriptedClient(3, replica -> 0, BatchScriptsTest::inClockOrder);
     }
 
     private static Map<String, String> entries(final int count) {

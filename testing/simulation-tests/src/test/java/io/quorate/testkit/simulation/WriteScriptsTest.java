@@ -47,7 +47,7 @@ final class WriteScriptsTest {
     void shouldStoreAboveTheNewestVersionWhenAMajorityHasAnswered() {
         try (ScriptedClient scripted = start(options -> options.readQuorum(1).writeQuorum(3))) {
             final Version newest = ahead(scripted, AHEAD);
-            scripted.client.async().put("k", "v");
+            assertWaits(scripted.client.async().put("k", "v"));
 
             tell(scripted, 0, "k", 0, Version.NONE, Duration.ZERO);
             assertEquals(List.of(), stored(scripted, "k"));
@@ -70,7 +70,7 @@ final class WriteScriptsTest {
 
     private static void assertOrder(final WriteOrder order, final UnaryOperator<QuorateClientBuilder> options) {
         try (ScriptedClient scripted = start(options)) {
-            scripted.client.async().put("k", "v");
+            assertWaits(scripted.client.async().put("k", "v"));
 
             assertEquals(order, scripted.client.writeOrder());
             assertEquals(
@@ -82,7 +82,7 @@ final class WriteScriptsTest {
     void shouldReadTheValueWhenAReplicaCannotSendOnlyTheVersion() {
         final long capabilities = Capabilities.QUORATE_NODE & ~Capabilities.READ_VERSION;
         try (ScriptedClient scripted = new ScriptedClient(3, replica -> 0, UnaryOperator.identity(), capabilities)) {
-            scripted.client.async().put("k", "v");
+            assertWaits(scripted.client.async().put("k", "v"));
 
             assertEquals(
                     ReplicaRequest.READ, scripted.sends(0, "k").get(0).request().kind());
@@ -93,8 +93,8 @@ final class WriteScriptsTest {
     void shouldKeepTheOrderOfCallsWhenTheLaterReadEndsFirst() {
         try (ScriptedClient scripted = start(UnaryOperator.identity())) {
             final Version newest = ahead(scripted, AHEAD);
-            scripted.client.async().put("k", "first");
-            scripted.client.async().put("k", "second");
+            assertWaits(scripted.client.async().put("k", "first"));
+            assertWaits(scripted.client.async().put("k", "second"));
 
             tellMajority(scripted, "k", 1, newest, Duration.ZERO);
             tellMajority(scripted, "k", 0, newest, Duration.ZERO);
@@ -108,8 +108,8 @@ final class WriteScriptsTest {
     @Test
     void shouldKeepTheOrderOfCallsWhenOnlyTheEarlierHasReadAVersionThatTheClockDoesNotFollow() {
         try (ScriptedClient scripted = start(UnaryOperator.identity())) {
-            scripted.client.async().put("k", "first");
-            scripted.client.async().put("k", "second");
+            assertWaits(scripted.client.async().put("k", "first"));
+            assertWaits(scripted.client.async().put("k", "second"));
 
             tellMajority(scripted, "k", 0, ahead(scripted, HOUR), HOUR);
             acknowledge(scripted, ReplicaReply.STORED);
@@ -124,12 +124,12 @@ final class WriteScriptsTest {
     void shouldKeepTheOrderOfCallsWhenTheWriteThatGaveThemTheirVersionsIsCancelled() {
         try (ScriptedClient scripted = start(UnaryOperator.identity())) {
             final Version newest = ahead(scripted, HOUR);
-            scripted.client.async().put("k", "first");
-            scripted.client.async().put("k", "second");
+            assertWaits(scripted.client.async().put("k", "first"));
+            assertWaits(scripted.client.async().put("k", "second"));
             final CompletableFuture<?> cancelled = scripted.client.async().put("k", "third");
             tellMajority(scripted, "k", 2, newest, HOUR);
             cancelled.cancel(false);
-            scripted.client.async().put("k", "last");
+            assertWaits(scripted.client.async().put("k", "last"));
 
             tellMajority(scripted, "k", 1, newest, HOUR);
             tellMajority(scripted, "k", 4, newest, HOUR);
@@ -143,8 +143,8 @@ final class WriteScriptsTest {
     void shouldKeepItsClockWhenAVersionIsTooFarAheadOnlyOfTheNodes() {
         try (ScriptedClient scripted = start(UnaryOperator.identity())) {
             final Duration behind = Duration.ofSeconds(-9);
-            scripted.client.async().put("k", "v");
-            scripted.client.async().put("other", "v");
+            assertWaits(scripted.client.async().put("k", "v"));
+            assertWaits(scripted.client.async().put("other", "v"));
 
             tellMajority(scripted, "k", 0, ahead(scripted, Duration.ofSeconds(9)), behind);
             tellMajority(scripted, "other", 0, Version.NONE, behind);
@@ -169,7 +169,7 @@ final class WriteScriptsTest {
         try (ScriptedClient scripted = start(UnaryOperator.identity())) {
             final Version version = ahead(scripted, HOUR.negated());
 
-            scripted.client.async().resume("k", "v", version, CallOptions.DEFAULT);
+            assertWaits(scripted.client.async().resume("k", "v", version, CallOptions.DEFAULT));
 
             assertEquals(List.of(version), stored(scripted, "k"));
         }
@@ -179,8 +179,8 @@ final class WriteScriptsTest {
     void shouldWriteUnderVersionsOfTheirOwnWhenItsClockIsFarBehind() {
         try (ScriptedClient scripted = start(UnaryOperator.identity())) {
             final Version newest = ahead(scripted, HOUR);
-            scripted.client.async().put("a", "v");
-            scripted.client.async().put("b", "v");
+            assertWaits(scripted.client.async().put("a", "v"));
+            assertWaits(scripted.client.async().put("b", "v"));
 
             tellMajority(scripted, "a", 0, newest, HOUR);
             tellMajority(scripted, "b", 0, newest, HOUR);
@@ -213,7 +213,7 @@ final class WriteScriptsTest {
             final Duration pause = Duration.ofMillis(20);
             final Duration reported =
                     Duration.ofMillis(-HybridLogicalClock.DEFAULT_MAX_AHEAD_MS).minus(pause.dividedBy(2));
-            scripted.client.async().put("k", "v");
+            assertWaits(scripted.client.async().put("k", "v"));
             scripted.env.advance(pause);
 
             tellMajority(scripted, "k", 0, Version.NONE, reported);
@@ -225,8 +225,8 @@ final class WriteScriptsTest {
     @Test
     void shouldKeepItsClockForOtherKeysWhenOneNodeVouchesForAVersionFromTheFuture() {
         try (ScriptedClient scripted = start(UnaryOperator.identity())) {
-            scripted.client.async().put("k", "v");
-            scripted.client.async().put("other", "v");
+            assertWaits(scripted.client.async().put("k", "v"));
+            assertWaits(scripted.client.async().put("other", "v"));
 
             tellMajority(scripted, "k", 0, ahead(scripted, HOUR), HOUR);
             tellMajority(scripted, "other", 0, Version.NONE, Duration.ZERO);
@@ -240,7 +240,7 @@ final class WriteScriptsTest {
     void shouldBeNotAppliedWhenItEndsInItsFirstPhase() {
         try (ScriptedClient scripted = start(UnaryOperator.identity())) {
             final CompletableFuture<?> put = scripted.client.async().put("k", "v");
-            scripted.client.async().putAll(Map.of("a", "v", "b", "v"));
+            assertWaits(scripted.client.async().putAll(Map.of("a", "v", "b", "v")));
 
             scripted.env.advance(Duration.ofSeconds(3));
 
@@ -321,7 +321,7 @@ final class WriteScriptsTest {
     @Test
     void shouldStoreTheOtherKeysOfABatchSoonWhenOneVersionIsLate() {
         try (ScriptedClient scripted = start(UnaryOperator.identity())) {
-            scripted.client.async().putAll(Map.of("a", "v", "b", "v"));
+            assertWaits(scripted.client.async().putAll(Map.of("a", "v", "b", "v")));
             tellMajority(scripted, "a", 0, Version.NONE, Duration.ZERO);
             tell(scripted, 0, "b", 0, Version.NONE, Duration.ZERO);
 
@@ -401,6 +401,10 @@ final class WriteScriptsTest {
 
     private static Version versionOf(final FakeReplica.Sent sent) {
         return new Version(sent.request().timestamp(), sent.request().writerId());
+    }
+
+    private static void assertWaits(final CompletableFuture<?> call) {
+        assertFalse(call.isDone());
     }
 
     private static QuorateException errorOf(final CompletableFuture<?> call) {
