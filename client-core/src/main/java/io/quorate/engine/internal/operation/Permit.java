@@ -195,9 +195,9 @@ final class Permit {
         flight.begin(nowNs, timeoutNs, keys, window.inFlight());
     }
 
-    /** The time that the store of a write needs after the read of its version; 0 without an overload. */
+    /** The time that the store of a write needs after the read of its version; 0 without an overload, or if it costs no more than that read. */
     long storeNs(final long nowNs) {
-        return limit().nextPhaseNs(flight, nowNs);
+        return isSmall() ? 0 : limit().nextPhaseNs(flight, nowNs);
     }
 
     /** A write has failed for lack of that time, so the overload lasts. */
