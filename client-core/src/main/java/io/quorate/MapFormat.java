@@ -3,6 +3,7 @@ package io.quorate;
 import io.quorate.call.internal.Values;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.Outcome;
+import io.quorate.error.RedactedException;
 import io.quorate.error.UndecodableValueException;
 import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
@@ -52,7 +53,7 @@ record MapFormat<V>(String name, Codec<V> codec) {
                     "the new value of key \"" + KeyText.of(key(key)) + "\", " + bytes.length
                             + " bytes, was not written: use a codec that decodes what it encodes",
                     name + SEPARATOR + key,
-                    new ErrorDetails(Outcome.NOT_APPLIED, null, false, List.of(), e));
+                    new ErrorDetails(Outcome.NOT_APPLIED, null, false, List.of(), RedactedException.of(e)));
         }
         return bytes;
     }

@@ -1,7 +1,10 @@
 package io.quorate.error;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * A codec cannot read a stored value. {@link #version()} is that of the value, and the cause is the codec's exception, which may quote it.
+ * A codec cannot read a stored value. {@link #version()} is that of the value, and the cause is a {@link RedactedException}, since
+ * the codec's own exception may quote the value.
  */
 public final class UndecodableValueException extends QuorateException {
 
@@ -24,5 +27,10 @@ public final class UndecodableValueException extends QuorateException {
     /** {@return the whole key, with the map's prefix} */
     public String key() {
         return key;
+    }
+
+    /** {@return the codec's own exception, whose messages may quote the value} */
+    public @Nullable Throwable original() {
+        return getCause() instanceof RedactedException redacted ? redacted.original() : getCause();
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.call.internal;
 import io.quorate.engine.OperationView;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.Outcome;
+import io.quorate.error.RedactedException;
 import io.quorate.error.UndecodableValueException;
 import io.quorate.error.ValidationException;
 import io.quorate.validation.KeyText;
@@ -99,7 +100,7 @@ public final class Values {
                     "the value of key \"" + KeyText.of(key.get()) + "\", version " + version + ", " + bytes.length
                             + " bytes, cannot be decoded: use the codec that wrote it, or put or delete the key",
                     new String(key.get(), StandardCharsets.UTF_8),
-                    new ErrorDetails(Outcome.NOT_APPLIED, version, false, List.of(), e));
+                    new ErrorDetails(Outcome.NOT_APPLIED, version, false, List.of(), RedactedException.of(e)));
         }
     }
 }
