@@ -29,6 +29,7 @@ public interface AtomicMap<V> extends QuorateMap<V> {
      * @param function takes the present value, or null; returns the new one, or null to delete it
      * @return the new value, if there is one
      * @throws io.quorate.error.UndecodableValueException if the codec cannot read what is stored, or the new value; nothing is changed
+     * @throws io.quorate.error.ValidationException if a codec for JSON would lose a part of the new or of the stored value; nothing is changed
      */
     Optional<V> update(String key, UnaryOperator<@Nullable V> function);
 

@@ -38,6 +38,18 @@ public interface Codec<V> {
     byte[] encode(V value);
 
     /**
+     * Encodes the value that an {@link AtomicMap#update} has made of a stored one. Override this if {@link #decode} skips parts of a value that the update
+     * must keep, as the codecs for JSON do. An exception ends the update, and nothing is changed.
+     *
+     * @param stored what the update has read
+     * @param value what its function has returned; never null
+     * @return the bytes to store; by default those of {@link #encode}
+     */
+    default byte[] encodeUpdate(final byte[] stored, final V value) {
+        return encode(value);
+    }
+
+    /**
      * Decodes a value. Throw any unchecked exception if that is impossible: the map reports it with key and version.
      *
      * @param bytes what is stored; the codec may keep the array

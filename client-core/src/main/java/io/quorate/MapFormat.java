@@ -39,13 +39,17 @@ record MapFormat<V>(String name, Codec<V> codec) {
 
     byte[] encode(final V value) {
         Objects.requireNonNull(value, "value is null: to remove a value, call delete");
-        // An update would take null for a delete.
-        return Objects.requireNonNull(codec.encode(value), "the codec has encoded a value as null: return its bytes");
+        return present(codec.encode(value));
+    }
+
+    /** An update would take null for a delete. */
+    private static byte[] present(final byte[] encoded) {
+        return Objects.requireNonNull(encoded, "the codec has encoded a value as null: return its bytes");
     }
 
     /** For a write that returns what it has stored: failing to decode that afterwards would report an applied write as not applied. */
-    byte[] encodeReadable(final String key, final V value) {
-        final byte[] bytes = encode(value).clone();
+    private byte[] encodeUpdate(final String key, final byte @Nullable [] stored, final V value) {
+        final byte[] bytes = (stored == null ? encode(value) : present(codec.encodeUpdate(stored, value))).clone();
         try {
             Objects.requireNonNull(codec.decode(bytes.clone()), "the codec has returned null");
         } catch (final RuntimeException e) {
@@ -79,8 +83,10 @@ record MapFormat<V>(String name, Codec<V> codec) {
             final String key, final UnaryOperator<@Nullable V> function) {
         Objects.requireNonNull(function, "function");
         return version -> bytes -> {
+            // A codec may keep the array that it decodes, and the function may then change it.
+            final byte[] stored = bytes == null ? null : bytes.clone();
             final V next = function.apply(decode(key, bytes, version).orElse(null));
-            return next == null ? null : encodeReadable(key, next);
+            return next == null ? null : encodeUpdate(key, stored, next);
         };
     }
 

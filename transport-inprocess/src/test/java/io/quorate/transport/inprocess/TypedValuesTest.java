@@ -80,7 +80,8 @@ class TypedValuesTest {
                             + ", 7 bytes, cannot be decoded: use the codec"
                             + " that wrote it, or put or delete the key",
                     error.getMessage());
-            assertInstanceOf(NumberFormatException.class, error.getCause());
+            assertInstanceOf(NumberFormatException.class, error.original());
+            assertEquals(NumberFormatException.class.getName(), error.getCause().getMessage());
         }
         assertEquals("hunter2", client.atomic().get("visits/home").text());
         visits.put("home", 1L);
