@@ -2,10 +2,7 @@ package io.quorate.jackson;
 
 import io.quorate.Codec;
 import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.ObjectWriter;
 
 /**
  * As {@link JacksonCodec}, for the mapper of an application on Jackson 3, such as one on Spring Boot 4.
@@ -25,7 +22,7 @@ public final class Jackson3Codec {
      * @return the codec
      */
     public static <V> Codec<V> of(final ObjectMapper mapper, final Class<V> type) {
-        return codec(mapper.readerFor(type), mapper.writerFor(type));
+        return new JsonCodec<>(new Jackson3Mapping<>(mapper, mapper.constructType(type)));
     }
 
     /**
@@ -37,11 +34,6 @@ public final class Jackson3Codec {
      * @return the codec
      */
     public static <V> Codec<V> of(final ObjectMapper mapper, final TypeReference<V> type) {
-        return codec(mapper.readerFor(type), mapper.writerFor(type));
-    }
-
-    private static <V> Codec<V> codec(final ObjectReader lenient, final ObjectWriter writer) {
-        final ObjectReader reader = lenient.with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-        return Codec.of(writer::writeValueAsBytes, reader::readValue);
+        return new JsonCodec<>(new Jackson3Mapping<>(mapper, mapper.constructType(type)));
     }
 }

@@ -4,17 +4,21 @@ import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.introspect.AnnotationIntrospectorPair;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import com.fasterxml.jackson.databind.introspect.PotentialCreator;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,21 +37,39 @@ final class KotlinNames extends AnnotationIntrospectorPair {
         super(others, NopAnnotationIntrospector.instance);
     }
 
-    static boolean isKotlin(final Class<?> type) {
-        return Arrays.stream(type.getDeclaredAnnotations())
-                .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
-    }
-
     @Override
     public @Nullable String findImplicitPropertyName(final AnnotatedMember member) {
         final String name = super.findImplicitPropertyName(member);
-        if (!isKotlin(member.getDeclaringClass())) {
+        if (!KotlinSupport.isKotlin(member.getDeclaringClass())) {
             return name;
         }
         if (name == null) {
             return member instanceof AnnotatedField ? beanNameOf(member.getDeclaringClass(), member.getName()) : null;
         }
         return beanNameOf(member.getDeclaringClass(), name);
+    }
+
+    /** The module would call the primary constructor also if that takes something other than stored properties, and the class has one for Jackson. */
+    @Override
+    public @Nullable PotentialCreator findDefaultCreator(
+            final MapperConfig<?> config,
+            final AnnotatedClass type,
+            final List<PotentialCreator> constructors,
+            final List<PotentialCreator> factories) {
+        final PotentialCreator primary = super.findDefaultCreator(config, type, constructors, factories);
+        if (primary == null || type.getDefaultConstructor() == null) {
+            return primary;
+        }
+        final boolean takesProperties = IntStream.range(0, primary.paramCount())
+                .mapToObj(index -> super.findImplicitPropertyName(primary.param(index)))
+                .allMatch(name -> name == null || hasProperty(type, name));
+        return takesProperties ? primary : null;
+    }
+
+    private static boolean hasProperty(final AnnotatedClass type, final String name) {
+        return gettersOf(type.getRawType(), name).findAny().isPresent()
+                || StreamSupport.stream(type.fields().spliterator(), false)
+                        .anyMatch(field -> field.getName().equals(name));
     }
 
     /** The Kotlin module would link the field of an is-getter under the getter's name. Here it has its name already. */
@@ -64,10 +86,13 @@ final class KotlinNames extends AnnotationIntrospectorPair {
     @Override
     public @Nullable List<PropertyName> findPropertyAliases(final Annotated annotated) {
         final List<PropertyName> declared = super.findPropertyAliases(annotated);
-        if (declared == null && annotated instanceof AnnotatedMethod method && isKotlin(method.getDeclaringClass())) {
+        if (declared == null
+                && annotated instanceof AnnotatedMethod method
+                && KotlinSupport.isKotlin(method.getDeclaringClass())) {
             return aliasesOfSetter(method);
         }
-        if (!(annotated instanceof AnnotatedParameter parameter) || !isKotlin(parameter.getDeclaringClass())) {
+        if (!(annotated instanceof AnnotatedParameter parameter)
+                || !KotlinSupport.isKotlin(parameter.getDeclaringClass())) {
             return declared;
         }
         final String name = super.findImplicitPropertyName(parameter);
@@ -92,7 +117,7 @@ final class KotlinNames extends AnnotationIntrospectorPair {
     }
 
     /** The name in JSON of a property of a Kotlin class, unless an annotation changes it. */
-    static String beanNameOf(final Class<?> type, final String property) {
+    private static String beanNameOf(final Class<?> type, final String property) {
         return gettersOf(type, property)
                 .filter(getter -> !getter.getName().contains("-"))
                 .map(getter -> beanNameOf(getter, property))
@@ -101,7 +126,7 @@ final class KotlinNames extends AnnotationIntrospectorPair {
     }
 
     /** Whether a property is named like {@code isPartOf} but is no Boolean, so that Jackson alone does not see its getter. */
-    static boolean isFalseIsGetter(final String property, final Class<?> type) {
+    private static boolean isFalseIsGetter(final String property, final Class<?> type) {
         return hasIsPrefix(property) && type != boolean.class && type != Boolean.class;
     }
 
@@ -111,7 +136,7 @@ final class KotlinNames extends AnnotationIntrospectorPair {
                 && !Character.isLowerCase(property.charAt(IS.length()));
     }
 
-    static Stream<Method> gettersOf(final Class<?> type, final String property) {
+    private static Stream<Method> gettersOf(final Class<?> type, final String property) {
         final String name = hasIsPrefix(property) || property.isEmpty()
                 ? property
                 : GET + Character.toUpperCase(property.charAt(0)) + property.substring(1);
@@ -122,7 +147,7 @@ final class KotlinNames extends AnnotationIntrospectorPair {
     }
 
     /** Jackson drops the prefix, and makes all leading capitals small. A method that it does not take for a getter keeps its name. */
-    static String beanNameOf(final Method getter, final String property) {
+    private static String beanNameOf(final Method getter, final String property) {
         if (isFalseIsGetter(property, getter.getReturnType())) {
             return getter.getName();
         }

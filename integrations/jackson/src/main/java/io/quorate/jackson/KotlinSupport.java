@@ -2,67 +2,56 @@ package io.quorate.jackson;
 
 import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
+import java.util.Locale;
 
-/**
- * Chooses the mapper for a class. Jackson's Kotlin module is stricter about nulls, and runs the checks of constructors. So a class gets it only if it would
- * lose something without, and a stored value that the module refuses is read without it.
- */
+/** Adds Jackson's Kotlin module to a mapper, if an application has it. */
 final class KotlinSupport {
 
     private static final String BUILDER = "com.fasterxml.jackson.module.kotlin.KotlinModule$Builder";
 
-    private KotlinSupport() {}
+    private final ObjectMapper plain;
 
-    /**
-     * The choice for one class.
-     *
-     * @param mapper writes the values, and reads them first
-     * @param secondReader reads a value that {@code mapper} refuses
-     */
-    record Choice(ObjectMapper mapper, SecondReader secondReader) {}
+    KotlinSupport(final ObjectMapper plain) {
+        this.plain = plain;
+    }
 
-    /** Empty if the plain mapper will do. Throws an {@link IllegalArgumentException} if values would lose something. */
-    static Optional<Choice> chooseFor(final Class<?> type, final ObjectMapper plain) {
-        if (!hasKotlin(type.getClassLoader())) {
-            return Optional.empty();
-        }
-        final KotlinGaps gaps = new KotlinGaps(plain, type);
-        if (!gaps.exist()) {
-            return Optional.empty();
-        }
+    static boolean isKotlin(final Class<?> type) {
+        return Arrays.stream(type.getDeclaredAnnotations())
+                .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
+    }
+
+    static boolean isModule(final String name) {
+        return name.toLowerCase(Locale.ROOT).contains("kotlin");
+    }
+
+    /** Without the module, Jackson does not even write some properties, so reading a value back would not show their loss. */
+    static String adviceFor(final Class<?> type) {
+        return type.getName()
+                + " is a Kotlin class, and needs Jackson's Kotlin module: add jackson-module-kotlin, in the version of your"
+                + " jackson-databind, with its dependency kotlin-reflect, and register it with a mapper of your own";
+    }
+
+    ObjectMapper mapperFor(final Class<?> type) {
         try {
-            final ObjectMapper mapper = withModule(plain, type.getClassLoader());
-            // A module that lacks kotlin-reflect, or is newer than Jackson, fails only once it looks at a class.
+            final Object builder = Class.forName(BUILDER, true, type.getClassLoader())
+                    .getConstructor()
+                    .newInstance();
+            final ObjectMapper mapper = plain.copy().registerModule((Module)
+                    builder.getClass().getMethod("build").invoke(builder));
+            mapper.setAnnotationIntrospector(
+                    new KotlinNames(mapper.getSerializationConfig().getAnnotationIntrospector()));
+            WrappedTypes.writeAsRead(mapper, plain.getSerializationConfig().getAnnotationIntrospector());
+            // A module that lacks kotlin-reflect, or is newer than Jackson, fails only once it looks at a Kotlin class.
+            Class.forName("kotlin.reflect.full.KClasses", false, type.getClassLoader());
             mapper.readerFor(type);
             mapper.writerFor(type);
-            return Optional.of(new Choice(mapper, new SecondReader(plain)));
+            return mapper;
         } catch (final ReflectiveOperationException | LinkageError e) {
-            if (gaps.unreadable().isEmpty()) {
-                return Optional.empty();
+            if (isKotlin(type) && !type.isEnum()) {
+                throw new IllegalArgumentException(adviceFor(type), e);
             }
-            throw new IllegalArgumentException(
-                    "values of " + type.getName() + " cannot be read back in full without Jackson's Kotlin module: "
-                            + String.join("; ", gaps.unreadable())
-                            + ". Add com.fasterxml.jackson.module:jackson-module-kotlin, in the version of your jackson-databind,"
-                            + " with its dependency kotlin-reflect",
-                    e);
+            return plain;
         }
-    }
-
-    private static boolean hasKotlin(final @Nullable ClassLoader loader) {
-        return loader != null && loader.getResource("kotlin/Metadata.class") != null;
-    }
-
-    private static ObjectMapper withModule(final ObjectMapper plain, final ClassLoader loader)
-            throws ReflectiveOperationException {
-        final Object builder =
-                Class.forName(BUILDER, true, loader).getConstructor().newInstance();
-        final ObjectMapper mapper = plain.copy()
-                .registerModule((Module) builder.getClass().getMethod("build").invoke(builder));
-        mapper.setAnnotationIntrospector(
-                new KotlinNames(mapper.getSerializationConfig().getAnnotationIntrospector()));
-        return WrappedTypes.writeAsRead(mapper, plain.getSerializationConfig().getAnnotationIntrospector());
     }
 }

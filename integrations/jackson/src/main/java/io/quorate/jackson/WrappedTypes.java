@@ -32,9 +32,9 @@ final class WrappedTypes {
     private WrappedTypes() {}
 
     /** {@code usual} is the introspector of a mapper without the module. It knows the converters that a class itself declares. */
-    static ObjectMapper writeAsRead(final ObjectMapper withModule, final AnnotationIntrospector usual) {
+    static void writeAsRead(final ObjectMapper withModule, final AnnotationIntrospector usual) {
         final ObjectMapper reading = withModule.copy();
-        return withModule
+        withModule
                 .setAnnotationIntrospector(
                         new Converters(withModule.getSerializationConfig().getAnnotationIntrospector(), usual))
                 .registerModule(new SimpleModule("quorate-wrapped-types").setSerializerModifier(new Marker(reading)));
@@ -63,7 +63,7 @@ final class WrappedTypes {
         @Override
         public List<BeanPropertyWriter> changeProperties(
                 final SerializationConfig config, final BeanDescription bean, final List<BeanPropertyWriter> writers) {
-            if (!KotlinNames.isKotlin(bean.getBeanClass())) {
+            if (!KotlinSupport.isKotlin(bean.getBeanClass())) {
                 return writers;
             }
             final BeanDeserializerBase reader = readerOf(bean.getType());

@@ -10,14 +10,18 @@ import com.fasterxml.jackson.databind.DeserializationFeature
 import com.fasterxml.jackson.databind.ObjectMapper
 import com.fasterxml.jackson.databind.PropertyNamingStrategies
 import com.fasterxml.jackson.databind.annotation.JsonNaming
+import io.quorate.Codec
 import io.quorate.QuorateClient
+import io.quorate.error.RedactedException
+import io.quorate.error.ValidationException
 import io.quorate.jackson.JacksonCodec
 import java.io.File
-import java.io.UncheckedIOException
 import java.lang.reflect.InvocationTargetException
 import java.net.URLClassLoader
 import kotlin.properties.Delegates
+import kotlin.time.Duration
 import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Assertions.assertFalse
 import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.assertThrows
@@ -160,17 +164,13 @@ data class Basket(var items: Int = 1, val isGift: Boolean = false) {
     }
 }
 
-data class Offer(var items: Int = 1, val xSeller: Required? = null) {
-    init {
-        require(items > 0)
-    }
-}
-
 data class Numbered(val name: String = "", @get:JsonProperty("is_active") var isActive: Int = 0, @get:JsonProperty val isPaid: Int = 0)
 
 class Observed(val isLocked: Boolean = false) {
     var isPartOf by Delegates.observable("") { _, _, _ -> }
 }
+
+data class Limit(val name: String, val time: Duration)
 
 class JsonTest {
     private val flagged = Flagged("Zoë", true, true)
@@ -180,7 +180,7 @@ class JsonTest {
     )
     private val working = listOf(Mutable(true, "Zoë"), Annotated("Zoë", 30), Computed(30), Ignoring("Zoë"), Order(5), Member(30, true), ReadOnly("Zoë"), Home(Dog("Rex")))
 
-    /** Writes what the codec of 0.8.0 wrote. */
+    /** Writes what releases have stored without the module. */
     private val plain = ObjectMapper()
 
     private fun codecOf(value: Any) = JacksonCodec.of(value.javaClass)
@@ -204,24 +204,6 @@ class JsonTest {
     }
 
     @Test
-    fun shouldStillReadANullWhenAClassWorksWithoutTheModule() {
-        assertTrue(JacksonCodec.of(Mutable::class.java).decode("""{"locked": true, "name": null}""".toByteArray()).isLocked)
-    }
-
-    @Test
-    fun shouldReadEveryPropertyWhenTheModuleRefusesAStoredValue() {
-        val cart = Cart(1, true, 2, "all").apply { items = 0; id = Id(7) }
-        val read = codecOf(cart).run { decode(encode(cart)) } as Cart
-        assertEquals(cart to cart.id, read to read.id)
-        // The codec of 0.8.0 left isPartOf out, and wrote id with a suffix.
-        val old = codecOf(cart).decode(plain.writeValueAsBytes(cart)) as Cart
-        assertEquals(listOf(0, true, 2, Id(7)), old.run { listOf(items, isGift, xCoord, id) })
-
-        val holder = JacksonCodec.of(Holder::class.java).decode("""{"byName": {"a": [{"name": null, "locked": true}]}}""".toByteArray())
-        assertTrue(holder.byName.getValue("a").single().isLocked)
-    }
-
-    @Test
     fun shouldReadEveryPropertyWhenAnUnsignedOneExceedsItsSignedType() {
         val codec = JacksonCodec.of(Basket::class.java)
         val basket = Basket(2, true).apply { views = 4_000_000_000u; bytes = ULong.MAX_VALUE; port = 40_000u; owner = Id(-42); clicks = UInt.MAX_VALUE }
@@ -233,7 +215,8 @@ class JsonTest {
     fun shouldShareUnsignedPropertiesWhenAnotherInstanceHasNoModule() {
         val counters = Counters().apply { hash = 4_000_000_000u; views = UInt.MAX_VALUE; setPort(50_000) }
         val codec = JacksonCodec.of(Counters::class.java)
-        val without = JacksonCodec.of(ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES), Counters::class.java)
+        val lenient = ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+        val without = Codec.of<Counters>({ lenient.writeValueAsBytes(it) }, { lenient.readValue(it, Counters::class.java) })
         for ((writer, reader) in listOf(codec to codec, codec to without, without to codec)) {
             val read = reader.decode(writer.encode(counters))
             assertEquals(counters.run { listOf(hash, views, getPort()) }, read.run { listOf(hash, views, getPort()) })
@@ -264,42 +247,17 @@ class JsonTest {
     }
 
     @Test
-    fun shouldNotWrapANumberWhenItExceedsASignedProperty() {
-        val read = JacksonCodec.of(Basket::class.java).decode("""{"items": 2, "owner": ${ULong.MAX_VALUE}}""".toByteArray())
-        assertEquals(2 to Id(0), read.items to read.owner)
-    }
-
-    @Test
-    fun shouldReadTheOtherPropertiesWhenNoReaderCanSetOne() {
-        val codec = JacksonCodec.of(Basket::class.java)
-        val refused = Basket(1, true).apply { items = 0; id = Id(3) }
-        assertEquals(refused, codec.decode(plain.writeValueAsBytes(refused)))
-
-        val offer = plain.writeValueAsBytes(Offer(1, Required("Zoë", 30)).apply { items = 0 })
-        assertEquals(0, JacksonCodec.of(Offer::class.java).decode(offer).items)
-    }
-
-    @Test
     fun shouldKeepAnAnnotatedPropertyWhenItIsNamedLikeABooleanButIsNone() {
         val value = Numbered("Zoë", 1, 2)
         val codec = JacksonCodec.of(Numbered::class.java)
         assertEquals(value, codec.decode(plain.writeValueAsBytes(value)))
         assertEquals(plain.readTree(plain.writeValueAsBytes(value)), plain.readTree(codec.encode(value)))
-
-        val refused = codec.decode("""{"name": null, "is_active": 1, "isPaid": 2}""".toByteArray())
-        assertEquals(1 to 2, refused.isActive to refused.isPaid)
     }
 
     @Test
     fun shouldKeepADelegatedPropertyWhenItIsNamedLikeABooleanButIsNone() {
         val codec = JacksonCodec.of(Observed::class.java)
         assertEquals("all", codec.decode(codec.encode(Observed().apply { isPartOf = "all" })).isPartOf)
-    }
-
-    @Test
-    fun shouldNameTheMissingPropertyWhenNeitherReaderCanReadAValue() {
-        val error = assertThrows<UncheckedIOException> { JacksonCodec.of(Required::class.java).decode("""{"age": 30}""".toByteArray()) }
-        assertTrue("parameter name" in error.message.orEmpty(), "$error")
     }
 
     @Test
@@ -311,17 +269,49 @@ class JsonTest {
     }
 
     @Test
-    fun shouldRefuseOnlyWhatCannotBeReadBackWhenTheModuleIsMissing() {
+    fun shouldReadEveryPropertyWhenAValueWasStoredWithoutTheModule() {
+        val codec = JacksonCodec.of(Cart::class.java)
+        val cart = Cart(3, true, 2, "all").apply { id = Id(7) }
+        assertEquals(cart to cart.id, codec.decode(codec.encode(cart)).run { this to id })
+        assertEquals(cart.copy(isPartOf = ""), codec.decode(plain.writeValueAsBytes(cart)))
+        for (value in listOf(Derived(30, true), WithoutEquals("Zoë"))) {
+            assertEquals(plain.readTree(plain.writeValueAsBytes(value)), plain.readTree(codecOf(value).encode(value)))
+        }
+    }
+
+    @Test
+    fun shouldFailAndShowNoValueWhenAStoredValueFailsTheChecksOfItsClass() {
+        for (json in listOf("""{"items": 0, "isPartOf": "SECRET"}""", """{"isPartOf": null}""", """{"items": "SECRET"}""")) {
+            val error = assertThrows<RedactedException>(json) { JacksonCodec.of(Cart::class.java).decode(json.toByteArray()) }
+            assertFalse("SECRET" in error.stackTraceToString())
+        }
+    }
+
+    @Test
+    fun shouldRefuseAValueWhenTheModuleCannotReadItBack() {
+        val refusal = assertThrows<ValidationException> { JacksonCodec.of(Limit::class.java).encode(Limit("a", Duration.parse("5s"))) }
+        assertTrue("\"time\"" in refusal.message.orEmpty(), "$refusal")
+        assertThrows<ValidationException> { JacksonCodec.of(Cart::class.java).encode(Cart().apply { items = 0 }) }
+    }
+
+    @Test
+    fun shouldRefuseAKotlinClassWhenTheModuleIsMissing() {
         val path = System.getProperty("java.class.path").split(File.pathSeparator).filter { "jackson-module-kotlin" !in it }
         URLClassLoader(path.map { File(it).toURI().toURL() }.toTypedArray(), ClassLoader.getPlatformClassLoader()).use { loader ->
             val of = loader.loadClass(JacksonCodec::class.java.name).getMethod("of", Class::class.java)
-            for (value in working + Derived(30, true) + WithoutEquals() + Part()) {
-                of.invoke(null, loader.loadClass(value.javaClass.name))
-            }
-            for (value in needingModule) {
+            for (value in working + needingModule + Part()) {
                 val refusal = assertThrows<InvocationTargetException>("$value") { of.invoke(null, loader.loadClass(value.javaClass.name)) }.cause
-                assertTrue(refusal is IllegalArgumentException && "Add com.fasterxml" in refusal.message.orEmpty(), "$refusal")
+                assertTrue(refusal is IllegalArgumentException && "add jackson-module-kotlin" in refusal.message.orEmpty(), "$refusal")
             }
+        }
+    }
+
+    @Test
+    fun shouldRefuseAKotlinValueWhenAnOwnMapperLacksTheModule() {
+        val flags = JacksonCodec.of(plain, Array<Numbered>::class.java)
+        for (encode in listOf({ flags.encode(arrayOf(Numbered())) }, { JacksonCodec.of(plain, Required::class.java).encode(Required("Zoë", 1)) })) {
+            val refusal = assertThrows<ValidationException> { encode() }
+            assertTrue("add jackson-module-kotlin" in refusal.message.orEmpty(), "$refusal")
         }
     }
 }

@@ -1,0 +1,81 @@
+package io.quorate.jackson;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
+import java.io.IOException;
+import java.lang.reflect.Member;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A mapper of Jackson 2. */
+final class Jackson2Mapping<V> implements Mapping<V> {
+
+    private final ObjectMapper mapper;
+    private final ObjectReader reader;
+    private final ObjectWriter writer;
+
+    Jackson2Mapping(final ObjectMapper mapper, final JavaType type) {
+        Mapping.requireJson(mapper.getFactory().getFormatName());
+        this.mapper = mapper;
+        this.reader = mapper.readerFor(type)
+                .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .without(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
+        this.writer = mapper.writerFor(type);
+    }
+
+    @Override
+    public byte[] write(final V value) throws IOException {
+        return writer.writeValueAsBytes(value);
+    }
+
+    @Override
+    public V read(final byte[] json) throws IOException {
+        return reader.readValue(json);
+    }
+
+    @Override
+    public @Nullable Map<String, Member> gettersOf(final Class<?> type) throws IOException {
+        final JsonSerializer<?> serializer =
+                mapper.getSerializerProviderInstance().findValueSerializer(type);
+        if (!(serializer instanceof BeanSerializerBase)) {
+            return null;
+        }
+        final AnnotatedMember any = mapper.getSerializationConfig()
+                .introspect(mapper.constructType(type))
+                .findAnyGetter();
+        final Map<String, Member> getters = new LinkedHashMap<>();
+        serializer.properties().forEachRemaining(property -> {
+            final AnnotatedMember getter = property.getMember();
+            if (getter != null && getter.getMember() != null && !getter.equals(any)) {
+                getters.put(property.getName(), getter.getMember());
+            }
+        });
+        if (any != null) {
+            getters.put(ANY, any.getMember());
+        }
+        return getters;
+    }
+
+    @Override
+    public List<Step> pathOf(final Exception error) {
+        return error instanceof JsonMappingException mapping
+                ? mapping.getPath().stream()
+                        .map(step -> new Step(step.getFrom(), step.getFieldName()))
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public boolean hasKotlinModule() {
+        return mapper.getRegisteredModuleIds().stream().map(String::valueOf).anyMatch(KotlinSupport::isModule);
+    }
+}

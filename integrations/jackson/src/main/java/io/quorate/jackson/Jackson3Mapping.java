@@ -1,0 +1,76 @@
+package io.quorate.jackson;
+
+import java.lang.reflect.Member;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.ser.AnyGetterWriter;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
+
+/** A mapper of Jackson 3. */
+final class Jackson3Mapping<V> implements Mapping<V> {
+
+    private final ObjectMapper mapper;
+    private final ObjectReader reader;
+    private final ObjectWriter writer;
+
+    Jackson3Mapping(final ObjectMapper mapper, final JavaType type) {
+        Mapping.requireJson(mapper.tokenStreamFactory().getFormatName());
+        this.mapper = mapper;
+        this.reader = mapper.readerFor(type)
+                .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .without(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
+        this.writer = mapper.writerFor(type);
+    }
+
+    @Override
+    public byte[] write(final V value) {
+        return writer.writeValueAsBytes(value);
+    }
+
+    @Override
+    public V read(final byte[] json) {
+        return reader.readValue(json);
+    }
+
+    @Override
+    public @Nullable Map<String, Member> gettersOf(final Class<?> type) {
+        final ValueSerializer<?> serializer = mapper._serializationContext().findValueSerializer(type);
+        if (!(serializer instanceof BeanSerializerBase)) {
+            return null;
+        }
+        final Map<String, Member> getters = new LinkedHashMap<>();
+        serializer.properties().forEachRemaining(property -> {
+            final AnnotatedMember getter = property.getMember();
+            if (getter != null && getter.getMember() != null) {
+                getters.put(property instanceof AnyGetterWriter ? ANY : property.getName(), getter.getMember());
+            }
+        });
+        return getters;
+    }
+
+    @Override
+    public List<Step> pathOf(final Exception error) {
+        return error instanceof JacksonException jackson
+                ? jackson.getPath().stream()
+                        .map(step -> new Step(step.from(), step.getPropertyName()))
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public boolean hasKotlinModule() {
+        return mapper.registeredModules().stream()
+                .anyMatch(module -> KotlinSupport.isModule(module.getClass().getName()));
+    }
+}
