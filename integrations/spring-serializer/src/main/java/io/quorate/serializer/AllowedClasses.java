@@ -97,11 +97,11 @@ final class AllowedClasses {
         public Status checkInput(final FilterInfo next) {
             slotsLeft -= Math.max(0, next.arrayLength());
             if (slotsLeft < 0) {
-                throw new IllegalArgumentException("it has more than " + MAX_SLOTS_PER_BYTE
+                throw new Refusal("it has more than " + MAX_SLOTS_PER_BYTE
                         + " array elements per byte: store a simpler value, or add maxarray=N to " + setting);
             }
             if (limits.checkInput(next) == Status.REJECTED) {
-                throw new IllegalArgumentException("it exceeds " + String.join(" or ", limitsByName.values())
+                throw new Refusal("it exceeds " + String.join(" or ", limitsByName.values())
                         + ": store a simpler value, or put a higher limit into " + setting);
             }
             final Class<?> type = next.serialClass();
@@ -117,7 +117,7 @@ final class AllowedClasses {
                 admitted.add(type);
                 hasLazyEntity |= type.getName().equals(DefaultClasses.LAZY_ENTITY);
             } else if (status == Status.REJECTED || !needsNoPattern(type)) {
-                throw new IllegalArgumentException(type.getTypeName().replace("[]", "") + " is not allowed: "
+                throw new Refusal(type.getTypeName().replace("[]", "") + " is not allowed: "
                         + (type.getName().startsWith("org.hibernate.type.")
                                 ? "known attacks use it, so load lazy entities before you store them"
                                 : "if the application stores it, add it to " + setting));
@@ -127,7 +127,7 @@ final class AllowedClasses {
             }
             // Hibernate runs the constructor of whatever class the stream gives as an entity's.
             if (hasLazyEntity && named != null) {
-                throw new IllegalArgumentException(
+                throw new Refusal(
                         named.getName() + " is not allowed beside a lazy entity: load that before you store it");
             }
         }

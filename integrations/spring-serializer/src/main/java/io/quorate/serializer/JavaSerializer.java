@@ -82,9 +82,13 @@ final class JavaSerializer {
             if (references == null || !references.type().isInstance(part)) {
                 return part;
             }
-            final Object proxy = references.resolve(part);
-            hasJustResolved = true;
-            return proxy;
+            try {
+                final Object proxy = references.resolve(part);
+                hasJustResolved = true;
+                return proxy;
+            } catch (final IOException e) {
+                throw new IOException(new Refusal(String.valueOf(e.getMessage())));
+            }
         }
     }
 }

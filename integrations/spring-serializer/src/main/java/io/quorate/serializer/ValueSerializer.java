@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  * Turns an object into bytes, and back: by Java serialization with an allow-list, or by the application's own serializer. The first
  * byte tells which has written them, so stored values outlive the move to a custom one.
  *
- * <p><b>Threads.</b> Thread-safe. <b>Errors.</b> Serializers run code of the application, and may throw anything.
+ * <p><b>Threads.</b> Thread-safe. <b>Errors.</b> Serializers run code of the application, and may throw anything, also with a
+ * value in its message. So show their errors only by {@link SerializerErrors#describe}.
  */
 public final class ValueSerializer {
     /** Java serialization begins with 0xAC. */
@@ -31,7 +31,7 @@ public final class ValueSerializer {
          * {@return the object that a reference stands for}
          *
          * @param reference as the stream has it, so it is not to be trusted
-         * @throws IOException if there is none
+         * @throws IOException if there is none; its message is shown, so it must have no value
          */
         Object resolve(Object reference) throws IOException;
     }
@@ -128,7 +128,7 @@ public final class ValueSerializer {
         if (custom == null) {
             return JavaSerializer.write(value, replacement);
         }
-        final byte[] bytes = Objects.requireNonNull(custom.write(value), "the serializer has returned null");
+        final byte[] bytes = present(custom.write(value));
         return ByteBuffer.allocate(1 + bytes.length).put(CUSTOM).put(bytes).array();
     }
 
@@ -146,10 +146,16 @@ public final class ValueSerializer {
             return standard.read(bytes, references);
         }
         if (custom == null) {
-            throw new IOException("it needs the bean that has written it, such as " + CustomSerializer.JDBC_BEAN
-                    + " or " + CustomSerializer.REDIS_BEAN);
+            throw new IOException(new Refusal("it needs the bean that has written it, such as "
+                    + CustomSerializer.JDBC_BEAN + " or " + CustomSerializer.REDIS_BEAN));
         }
-        return Objects.requireNonNull(
-                custom.read(Arrays.copyOfRange(bytes, 1, bytes.length)), "the serializer has returned null");
+        return present(custom.read(Arrays.copyOfRange(bytes, 1, bytes.length)));
+    }
+
+    private static <T> T present(final @Nullable T result) {
+        if (result == null) {
+            throw new Refusal("the serializer has returned null");
+        }
+        return result;
     }
 }
