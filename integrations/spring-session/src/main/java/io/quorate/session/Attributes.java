@@ -92,6 +92,10 @@ final class Attributes {
 
     /** Null removes the attribute. A value that is refused changes nothing. */
     void set(final String name, final @Nullable Object value) {
+        if (value != null && name.startsWith(StoredSession.OWNER_PREFIX)) {
+            throw new IllegalArgumentException(
+                    "the session attribute " + name + " would name the session's owner: give it another name");
+        }
         if (value != null && name.startsWith(DESTRUCTION_CALLBACK) && !codec.canStore(name, value)) {
             return;
         }

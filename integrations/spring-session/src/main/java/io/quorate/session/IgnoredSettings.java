@@ -76,13 +76,6 @@ final class IgnoredSettings implements SmartInitializingSingleton {
     }
 
     private void checkProperties(final String prefix) {
-        final String namespace = textOf(prefix + "namespace", "");
-        if (!namespace.isEmpty() && !environment.containsProperty("spring.session.quorate.namespace")) {
-            warn(
-                    prefix + "namespace",
-                    "applications on this cluster may accept each other's logins: set spring.session.quorate.namespace="
-                            + namespace + ", after which users log in again");
-        }
         if (differs(prefix + "flush-mode", "onsave")) {
             warn(
                     prefix + "flush-mode",
@@ -96,12 +89,9 @@ final class IgnoredSettings implements SmartInitializingSingleton {
     }
 
     /** Unlike the environment, a binder takes a placeholder that has lost its variable. */
-    private String textOf(final String name, final String otherwise) {
-        return Binder.get(environment).bind(name, String.class).orElse(otherwise);
-    }
-
     private boolean differs(final String name, final String fromDefault) {
-        return !textOf(name, fromDefault).replaceAll("[-_]", "").equalsIgnoreCase(fromDefault);
+        final String text = Binder.get(environment).bind(name, String.class).orElse(fromDefault);
+        return !text.replaceAll("[-_]", "").equalsIgnoreCase(fromDefault);
     }
 
     private void checkBeans() {

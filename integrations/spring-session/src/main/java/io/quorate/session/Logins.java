@@ -49,6 +49,14 @@ final class Logins {
                         one.attributes().get(name), other.attributes().get(name)));
     }
 
+    /** Whether a change names a user anew. One that only removes the user is a logout. */
+    static boolean isLogin(final StoredSession before, final StoredSession after) {
+        return ATTRIBUTES.stream()
+                .filter(after.attributes()::containsKey)
+                .anyMatch(name -> !Arrays.equals(
+                        before.attributes().get(name), after.attributes().get(name)));
+    }
+
     /** The names of its user. Empty if nobody is logged in, or this instance cannot tell who. */
     Set<String> namesOf(final StoredSession session) {
         final Set<String> names = readNames(session);

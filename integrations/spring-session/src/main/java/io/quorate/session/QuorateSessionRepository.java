@@ -19,11 +19,14 @@ import org.springframework.util.ClassUtils;
 /**
  * Keeps each session in an atomic key. A save merges its changes into the stored session, and does nothing if that has ended.
  *
+ * <p><b>Owners.</b> Unless the namespace is set, a session records its application. Every method treats the session of another
+ * application as absent.
+ *
  * <p><b>Threads.</b> Thread-safe. Calls block like those of the client, and so does {@link Session#changeSessionId()}.
  *
  * <p><b>Errors.</b> A failure of the cluster is a {@link io.quorate.error.QuorateException}, never an absent session. An
  * attribute that could not be read again causes an {@link IllegalArgumentException}: when it is set, or at the save if it has
- * changed since.
+ * changed since. No error shows a value: a {@link io.quorate.error.RedactedException} stands for the cause, and gives the original.
  */
 public final class QuorateSessionRepository implements FindByIndexNameSessionRepository<Session> {
 
@@ -34,7 +37,8 @@ public final class QuorateSessionRepository implements FindByIndexNameSessionRep
     private final Duration timeout;
 
     /**
-     * Creates a repository, which finds classes by the context class loader of this thread.
+     * Creates a repository, which finds classes by the context class loader of this thread. It knows no application, so its sessions
+     * have no owner, and it sees those of a named application only if that sets the namespace.
      *
      * @param client must allow binary values, as one from a URL does; the caller closes it
      * @param properties the namespace and the allowed classes
@@ -46,11 +50,13 @@ public final class QuorateSessionRepository implements FindByIndexNameSessionRep
                 client,
                 properties,
                 timeout,
-                new AttributeCodec(properties.allowedClasses(), ClassUtils.getDefaultClassLoader()));
+                new AttributeCodec(properties.allowedClasses(), ClassUtils.getDefaultClassLoader()),
+                Owner.NONE);
     }
 
     /**
-     * Creates a repository that also allows the application's own classes, and uses its serializer if it has one.
+     * Creates a repository that also allows the application's own classes, and uses its serializer if it has one. The application's
+     * environment names the owner of its sessions.
      *
      * @param client must allow binary values, as one from a URL does; the caller closes it
      * @param properties the namespace and further allowed classes
@@ -62,15 +68,21 @@ public final class QuorateSessionRepository implements FindByIndexNameSessionRep
             final QuorateSessionProperties properties,
             final Duration timeout,
             final ConfigurableListableBeanFactory beans) {
-        this(client, properties, timeout, AttributeCodec.of(properties.allowedClasses(), beans));
+        this(
+                client,
+                properties,
+                timeout,
+                AttributeCodec.of(properties.allowedClasses(), beans),
+                Owner.of(properties, beans));
     }
 
     private QuorateSessionRepository(
             final QuorateClient client,
             final QuorateSessionProperties properties,
             final Duration timeout,
-            final AttributeCodec codec) {
-        this.keys = new SessionKeys(client.atomic(), properties.namespace(), codec);
+            final AttributeCodec codec,
+            final Owner owner) {
+        this.keys = new SessionKeys(client.atomic(), properties.namespace(), owner, codec);
         this.codec = codec;
         this.timeout = timeout;
     }
@@ -78,7 +90,7 @@ public final class QuorateSessionRepository implements FindByIndexNameSessionRep
     @Override
     public Session createSession() {
         final Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        return new QuorateSession(keys, codec, null, new StoredSession(now, now, timeout, "", Map.of()));
+        return new QuorateSession(keys, codec, null, new StoredSession(now, now, timeout, "", null, Map.of()));
     }
 
     @Override

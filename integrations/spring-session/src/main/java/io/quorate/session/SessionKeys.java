@@ -19,14 +19,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The atomic keys of sessions. Only {@link #create} writes to an absent key, so nothing revives a session. */
+/**
+ * The atomic keys of sessions. Only {@link #create} writes to an absent key, so nothing revives a session.
+ *
+ * <p>The session of another owner counts as absent, and is never written. A session gets this owner with each new ID and each login.
+ */
 final class SessionKeys {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SessionKeys.class);
     private static final int MAX_TRIES = 3;
 
     /** Sessions that are read within one timeout. */
@@ -34,16 +42,28 @@ final class SessionKeys {
 
     private final AtomicKeys keys;
     private final String namespace;
+    private final Owner owner;
     private final Logins logins;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    SessionKeys(final AtomicKeys keys, final String namespace, final AttributeCodec codec) {
+    SessionKeys(final AtomicKeys keys, final String namespace, final Owner owner, final AttributeCodec codec) {
         this.keys = keys;
         this.namespace = namespace;
+        this.owner = owner;
         this.logins = new Logins(new UserIndex(keys, namespace), codec);
     }
 
     Optional<StoredSession> read(final String id) {
-        return sessionIn(keys.get(keyOf(id))).filter(StoredSession::isAlive);
+        final AtomicValue value = keys.get(keyOf(id));
+        final Optional<StoredSession> session = sessionIn(value);
+        if (session.isEmpty() && value.found() && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "a session of another application than '{}' counts as absent: to share logins, set {} in both;"
+                            + " otherwise give each its own server.servlet.session.cookie.name",
+                    owner.name(),
+                    Owner.NAMESPACE);
+        }
+        return session.filter(StoredSession::isAlive);
     }
 
     /** By the hash of the ID. */
@@ -71,7 +91,8 @@ final class SessionKeys {
 
     void create(final String id, final StoredSession session) {
         logins.list(SessionIds.hashOf(id), session, Instant.now().plus(session.ttl()));
-        write(keyOf(id), key -> keys.withTtl(session.ttl()).put(key, session.encode()));
+        write(keyOf(id), key -> keys.withTtl(session.ttl())
+                .put(key, owner.claim(session).encode()));
     }
 
     /** The real expiry is by the cluster's clocks, and from the time of the write. */
@@ -109,7 +130,7 @@ final class SessionKeys {
                         merged.set(next);
                         throw new ConcurrentModificationException();
                     }
-                    return next;
+                    return Logins.isLogin(stored, next) ? owner.claim(next) : next;
                 });
             } catch (final ConcurrentModificationException e) {
                 // Nothing was written.
@@ -125,10 +146,10 @@ final class SessionKeys {
         final Optional<StoredSession> last = update(
                         keyOf(oldId), keys.withTtl(StoredSession.FORWARDING), old -> old.withMovedTo(newKey))
                 .filter(old -> old.movedTo().equals(newKey))
-                .map(old -> old.withMovedTo(""));
+                .map(old -> owner.claim(old.withMovedTo("")));
         if (last.isEmpty()) {
             delete(newId);
-        } else if (!Arrays.equals(last.get().encode(), known.encode())) {
+        } else if (!Arrays.equals(last.get().encode(), owner.claim(known).encode())) {
             change(newId, last.get(), copy -> last.get());
         }
         return last.isPresent();
@@ -142,23 +163,37 @@ final class SessionKeys {
         }
     }
 
-    /** Changes the session if its ID is alive. Returns what the key holds then. */
+    /** Changes the session if its ID is alive. Returns what the key holds then for this owner. */
     private Optional<StoredSession> update(
             final String key, final AtomicKeys view, final Function<StoredSession, @Nullable StoredSession> change) {
         final AtomicReference<@Nullable StoredSession> replaced = new AtomicReference<>();
         final UnaryOperator<byte @Nullable []> onBytes = bytes -> {
             final StoredSession before = bytes == null ? null : StoredSession.decode(bytes);
+            if (before != null && !owner.accepts(before)) {
+                // To write the same bytes again would change the expiry.
+                throw new OtherOwnerException();
+            }
             final StoredSession after = before != null && before.isAlive() ? change.apply(before) : before;
             replaced.set(before);
             return after == null ? null : after.encode();
         };
-        final Optional<StoredSession> now = sessionIn(write(key, name -> view.update(name, onBytes)));
+        final AtomicValue now;
+        try {
+            now = write(key, name -> view.update(name, onBytes));
+        } catch (final OtherOwnerException e) {
+            return Optional.empty();
+        }
         final StoredSession last = replaced.get();
         // The entry of an ID that has changed stays, and leads a reader of the index to the new one.
-        if (last != null && last.isAlive() && now.isEmpty()) {
+        if (last != null && last.isAlive() && !now.found()) {
             logins.onEnded(hashIn(key), last);
         }
-        return now;
+        return sessionIn(now);
+    }
+
+    /** Ends an update without a write. */
+    private static final class OtherOwnerException extends RuntimeException {
+        private static final long serialVersionUID = 1;
     }
 
     private AtomicValue write(final String key, final Function<byte[], AtomicResult> write) {
@@ -193,8 +228,8 @@ final class SessionKeys {
         }
     }
 
-    private static Optional<StoredSession> sessionIn(final AtomicValue value) {
-        return Optional.ofNullable(value.bytes()).map(StoredSession::decode);
+    private Optional<StoredSession> sessionIn(final AtomicValue value) {
+        return Optional.ofNullable(value.bytes()).map(StoredSession::decode).filter(owner::accepts);
     }
 
     private boolean isOurs(final String key) {

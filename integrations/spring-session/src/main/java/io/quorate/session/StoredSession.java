@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,16 +20,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeout negative for none
  * @param movedTo the key of the session's next ID; empty while this ID is alive
+ * @param owner the name of an {@link Owner}; null if the session has none
  * @param attributes serialized one by one, so that a merge runs no code of the application
  */
 record StoredSession(
-        Instant created, Instant accessed, Duration timeout, String movedTo, Map<String, byte[]> attributes) {
+        Instant created,
+        Instant accessed,
+        Duration timeout,
+        String movedTo,
+        @Nullable String owner,
+        Map<String, byte[]> attributes) {
 
     /** The value of a change that removes its attribute. */
     static final byte[] REMOVED = {};
 
     /** A request that began under an old ID can log out for so long. */
     static final Duration FORWARDING = Duration.ofMinutes(10);
+
+    /**
+     * The owner is stored as an attribute, which a release without owners reads and keeps. Its name follows this prefix, and is not
+     * in the value, since such a release may copy the attribute with any serializer.
+     */
+    static final String OWNER_PREFIX = "io.quorate.session.OWNER:";
+
+    /** The value of that attribute: an empty string in Java serialization, which every instance can read. */
+    private static final byte[] OWNER_VALUE = HexFormat.of().parseHex("aced0005740000");
 
     private static final int FORMAT = 1;
     private static final Duration LONGEST_RENEWAL_GAP = Duration.ofMinutes(1);
@@ -57,14 +73,22 @@ record StoredSession(
         merged.putAll(changes);
         merged.values().removeIf(value -> value.length == 0);
         final Instant latest = access.isAfter(accessed) ? access : accessed;
-        return new StoredSession(created, latest, newTimeout == null ? timeout : newTimeout, movedTo, merged);
+        return new StoredSession(created, latest, newTimeout == null ? timeout : newTimeout, movedTo, owner, merged);
     }
 
     StoredSession withMovedTo(final String key) {
-        return new StoredSession(created, accessed, timeout, key, attributes);
+        return new StoredSession(created, accessed, timeout, key, owner, attributes);
+    }
+
+    StoredSession withOwner(final @Nullable String name) {
+        return new StoredSession(created, accessed, timeout, movedTo, name, attributes);
     }
 
     byte[] encode() {
+        final Map<String, byte[]> all = new TreeMap<>(attributes);
+        if (owner != null) {
+            all.put(OWNER_PREFIX + owner, OWNER_VALUE);
+        }
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.write(FORMAT);
@@ -72,7 +96,7 @@ record StoredSession(
             out.writeLong(accessed.toEpochMilli());
             out.writeLong(TimeUnit.MILLISECONDS.convert(timeout));
             out.writeUTF(movedTo);
-            for (final Map.Entry<String, byte[]> attribute : attributes.entrySet()) {
+            for (final Map.Entry<String, byte[]> attribute : all.entrySet()) {
                 out.writeUTF(attribute.getKey());
                 out.writeInt(attribute.getValue().length);
                 out.write(attribute.getValue());
@@ -93,11 +117,18 @@ record StoredSession(
             final Duration timeout = Duration.ofMillis(in.readLong());
             final String movedTo = in.readUTF();
             final Map<String, byte[]> attributes = new TreeMap<>();
+            String owner = null;
             while (in.available() > 0) {
+                final String name = in.readUTF();
                 // Unlike a new array, this allocates no more than the value has.
-                attributes.put(in.readUTF(), in.readNBytes(in.readInt()));
+                final byte[] value = in.readNBytes(in.readInt());
+                if (name.startsWith(OWNER_PREFIX)) {
+                    owner = name.substring(OWNER_PREFIX.length());
+                } else {
+                    attributes.put(name, value);
+                }
             }
-            return new StoredSession(created, accessed, timeout, movedTo, attributes);
+            return new StoredSession(created, accessed, timeout, movedTo, owner, attributes);
         } catch (final IOException e) {
             throw new IllegalArgumentException("the key holds no session of format " + FORMAT, e);
         }

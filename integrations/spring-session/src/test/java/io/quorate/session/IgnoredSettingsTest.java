@@ -45,13 +45,7 @@ class IgnoredSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "redis.namespace=shop",
-                "data.redis.namespace=${GONE}",
-                "redis.flush-mode=immediate",
-                "redis.save-mode=always"
-            })
+    @ValueSource(strings = {"data.redis.flush-mode=${GONE}", "redis.flush-mode=immediate", "redis.save-mode=always"})
     void shouldNameAPropertyWhenItHasLostItsEffect(final String setting) {
         assertTrue(warningsOf(servlet.withPropertyValues("spring.session." + setting))
                 .contains(setting.split("=", -1)[0] + " has no effect"));
@@ -81,7 +75,6 @@ class IgnoredSettingsTest {
                 warningsOf(servlet.withBean(HttpSessionEventPublisher.class)
                         .withPropertyValues(
                                 "spring.session.redis.namespace=shop",
-                                "spring.session.quorate.namespace=shop",
                                 "spring.session.redis.flush-mode=ON_SAVE",
                                 "spring.session.redis.repository-type=indexed")));
     }

@@ -31,6 +31,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 class RollingDeployTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String CLASSES = "target/quick/classes";
+    private static final String NAME = "--spring.application.name=shop";
     private static final String FROM_FILE = " file:";
 
     @Test
@@ -98,11 +99,13 @@ class RollingDeployTest {
                             classPathOf(release),
                             Shop.class.getName(),
                             url,
+                            NAME,
                             "--server.port=" + ports.get(1))
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
-            try (ConfigurableApplicationContext today = Shop.start(url)) {
+            try (ConfigurableApplicationContext today = Shop.start(url, NAME);
+                    ConfigurableApplicationContext office = Shop.start(url, "--spring.application.name=office")) {
                 Awaitility.await()
                         .atMost(Duration.ofMinutes(3))
                         .until(() -> !old.isAlive() || Files.readString(log).contains("Started Shop"));
@@ -111,6 +114,8 @@ class RollingDeployTest {
 
                 share(ports.get(1), Shop.portOf(today));
                 share(Shop.portOf(today), ports.get(1));
+                keepOwner(ports.get(1), Shop.portOf(today), Shop.portOf(office));
+                gainOwner(ports.get(1), Shop.portOf(today), Shop.portOf(office));
                 final Visitor user = new Visitor();
                 assertEquals("/login?error", user.ask(Shop.portOf(today), "POST /login?username=ldap"));
                 assertEquals("wrong", user.ask(ports.get(1), "/failure"));
@@ -161,6 +166,32 @@ class RollingDeployTest {
         assertEquals("free", user.ask(first, "/unlock"));
         assertEquals("held", user.ask(second, "/lock"));
         assertEquals("free", user.ask(second, "/unlock"));
+    }
+
+    /** The release knows no owners, yet its writes must not lose one. */
+    private static void keepOwner(final int old, final int today, final int office) {
+        final Visitor user = new Visitor();
+        user.ask(today, "POST /login?username=bob");
+        assertEquals("bob", user.ask(old, "/me"));
+        assertEquals("set", user.ask(old, "/set?kind=text"));
+        assertEquals("false", user.ask(old, "/new-id"));
+
+        assertEquals("/login", user.copy().ask(office, "/me"));
+        assertEquals("bob", user.ask(today, "/me"));
+        assertEquals("text", user.ask(today, "/get"));
+    }
+
+    private static void gainOwner(final int old, final int today, final int office) {
+        final Visitor user = new Visitor();
+        user.ask(old, "POST /login?username=bob");
+        assertEquals("set", user.ask(today, "/set?kind=text"));
+        assertEquals("bob", user.ask(today, "/me"));
+        assertEquals("bob", user.ask(office, "/me"), "a session without an owner is accepted");
+
+        user.ask(today, "POST /login?username=bob");
+        assertEquals("/login", user.copy().ask(office, "/me"));
+        assertEquals("bob", user.ask(old, "/me"));
+        assertEquals("text", user.ask(old, "/get"));
     }
 
     /** Checks by the JVM's log that all of Quorate came from the release, since its behaviour may equal today's. */

@@ -131,6 +131,33 @@ class SessionsTest {
         assertEquals("null", user.ask(port, "/get"));
     }
 
+    @Test
+    void shouldLeaveALoginAloneWhenItsCookieReachesAnotherApplication() {
+        try (ConfigurableApplicationContext office = Shop.builder()
+                .initializers(context ->
+                        context.getBeanFactory().registerSingleton("client", quorate.getBean(QuorateClient.class)))
+                .run("--spring.application.name=office")) {
+            final int port = Shop.portOf(office);
+            user.ask(Shop.portOf(quorate), "POST /login?username=customer");
+            final String path = "/actuator/sessions/" + user.sessionId();
+
+            assertEquals("/login", user.copy().ask(port, "/me"));
+            assertEquals("404", new Visitor().ask(port, path));
+            assertEquals("{\"sessions\":[]}", new Visitor().ask(port, "/actuator/sessions?username=customer"));
+            for (final String request : List.of(
+                    "/set?kind=text",
+                    "/new-id",
+                    "/invalidate",
+                    "POST /login?username=boss",
+                    "POST /logout",
+                    "DELETE " + path)) {
+                user.copy().ask(port, request);
+                assertEquals("customer", user.ask(Shop.portOf(quorate), "/me"), request);
+            }
+            assertEquals("null", user.ask(Shop.portOf(quorate), "/get"));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"springSessionConversionService", "springSessionDefaultRedisSerializer"})
     void shouldUseTheTeamsSerializerAndKeepOlderSessionsWhenThereIsSuchABean(final String name) {

@@ -23,6 +23,13 @@ final class Visitor {
         same.ask(first.getLocalPort(), line);
     }
 
+    /** Has the same cookie, but a new one that it gets does not reach this visitor. */
+    Visitor copy() {
+        final Visitor copy = new Visitor();
+        copy.cookie = cookie;
+        return copy;
+    }
+
     /** Takes a path, perhaps after a method. Returns the page, the path of a redirect, or else the status. */
     String ask(final int port, final String line) {
         final String[] parts = (line.startsWith("/") ? "GET " + line : line).split(" ", 2);

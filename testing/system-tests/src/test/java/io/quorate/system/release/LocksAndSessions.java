@@ -23,9 +23,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.session.Session;
 
 /** Uses what a release has written by {@link LocksAndSessionsWriter}, with today's code. */
@@ -36,7 +40,7 @@ final class LocksAndSessions {
 
     static void check(final QuorateClient client, final Path recorded) throws Exception {
         checkShedLock(client);
-        checkSession(LocksAndSessionsWriter.sessions(client), recorded);
+        checkSession(ofNamedApplication(client), recorded);
         checkQueue(client.atomic(), recorded);
     }
 
@@ -45,6 +49,21 @@ final class LocksAndSessions {
         assertEquals(Optional.empty(), locks.lock(LocksAndSessionsWriter.job()));
         client.atomic().delete("shedlock/report");
         locks.lock(LocksAndSessionsWriter.job()).orElseThrow().unlock();
+    }
+
+    /** The recorded session has no owner, and an application that records one must accept it. */
+    private static QuorateSessionRepository ofNamedApplication(final QuorateClient client) {
+        final StandardEnvironment environment = new StandardEnvironment();
+        environment
+                .getPropertySources()
+                .addFirst(new MapPropertySource("test", Map.of("spring.application.name", "shop")));
+        final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+        beans.registerSingleton("environment", environment);
+        return new QuorateSessionRepository(
+                client,
+                new QuorateSessionProperties("spring-session", List.of()),
+                LocksAndSessionsWriter.LIFETIME,
+                beans);
     }
 
     private static void checkSession(final QuorateSessionRepository sessions, final Path recorded) throws IOException {
