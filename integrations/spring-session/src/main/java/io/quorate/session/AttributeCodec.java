@@ -1,5 +1,7 @@
 package io.quorate.session;
 
+import io.quorate.error.RedactedException;
+import io.quorate.serializer.SerializerErrors;
 import io.quorate.serializer.ValueSerializer;
 import java.io.IOException;
 import java.io.NotSerializableException;
@@ -9,9 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.NestedExceptionUtils;
 
-/** Turns an attribute into bytes, and back. */
+/** Turns an attribute into bytes, and back. Its errors show no value. */
 final class AttributeCodec {
     private static final String SETTING = "spring.session.quorate.allowed-classes";
 
@@ -47,7 +48,7 @@ final class AttributeCodec {
                     : serializer.write(value, this::replaceProxy);
         } catch (final NotSerializableException e) {
             throw refusal(name, "must be Serializable, with all fields that are not transient", e);
-        } catch (final IOException | RuntimeException | StackOverflowError e) {
+        } catch (final Exception | LinkageError | AssertionError | StackOverflowError e) {
             throw refusal(name, "cannot be written", e);
         }
     }
@@ -78,7 +79,7 @@ final class AttributeCodec {
     Object decode(final String name, final byte[] bytes) {
         try {
             return serializer.read(bytes, proxies);
-        } catch (final IOException | ClassNotFoundException | RuntimeException | LinkageError | StackOverflowError e) {
+        } catch (final Exception | LinkageError | AssertionError | StackOverflowError e) {
             throw refusal(name, "cannot be read", e);
         }
     }
@@ -94,8 +95,7 @@ final class AttributeCodec {
 
     private static IllegalArgumentException refusal(final String name, final String problem, final Throwable cause) {
         return new IllegalArgumentException(
-                "the session attribute " + name + " " + problem + ": "
-                        + NestedExceptionUtils.getMostSpecificCause(cause),
-                cause);
+                "the session attribute " + name + " " + problem + ": " + SerializerErrors.describe(cause),
+                RedactedException.of(cause));
     }
 }

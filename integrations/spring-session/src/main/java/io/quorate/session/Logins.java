@@ -1,6 +1,7 @@
 package io.quorate.session;
 
 import io.quorate.error.QuorateException;
+import io.quorate.serializer.SerializerErrors;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ final class Logins {
     private static final Pattern IDENTITY = Pattern.compile("@[0-9a-f]{5,8}\\b");
     private static final List<String> ATTRIBUTES =
             List.of(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, CONTEXT);
+    private static final String NAMELESS = "a session cannot be found by its user, whose name cannot be read: {}";
     private static final int REMEMBERED = 10_000;
 
     private record Login(String user, String session) {}
@@ -75,12 +77,18 @@ final class Logins {
                 final byte[] bytes = session.attributes().get(name);
                 login.setAttribute(name, bytes == null ? null : codec.decode(name, bytes));
             }
+        } catch (final IllegalArgumentException e) {
+            LOG.warn(NAMELESS, e.getMessage());
+            return names;
+        }
+        try {
             Optional.ofNullable(resolver.resolveIndexValueFor(login)).ifPresent(names::add);
             if (login.getAttribute(CONTEXT) != null) {
                 Security.nameInRegistry(login.getAttribute(CONTEXT)).ifPresent(names::add);
             }
         } catch (final RuntimeException | LinkageError e) {
-            LOG.warn("a session cannot be found by its user, whose name cannot be read: {}", e.getMessage());
+            // It comes from the application's principal, and may quote that.
+            LOG.warn(NAMELESS, SerializerErrors.describe(e));
         }
         return names;
     }
