@@ -12,14 +12,20 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.unit.DataSize;
 
-/** The properties in effect: Quorate's, or else those for Redis, or else the defaults. */
+/**
+ * The properties in effect: Quorate's, or else those for Redis, or else the defaults.
+ *
+ * @param prefix null if none is set. An empty one is set, and shares the caches on purpose
+ * @param application the owner of the entries of caches without a prefix; empty if the application has no name
+ */
 record CacheSettings(
         Duration ttl,
         Map<String, QuorateCacheProperties.OneCache> caches,
         Duration maxLoadWait,
         boolean isTransactionAware,
         boolean cachesNull,
-        String prefix,
+        @Nullable String prefix,
+        String application,
         boolean hasMetrics,
         List<String> names,
         List<String> allowedClasses) {
@@ -33,8 +39,7 @@ record CacheSettings(
 
         final List<String> allowed = new ArrayList<>(own.allowedClasses());
         allowed.addAll(listAt(binder, "spring.session.quorate.allowed-classes"));
-        final String prefix = Objects.requireNonNullElse(
-                own.keyPrefix(), binder.bind(REDIS + "key-prefix", String.class).orElse(""));
+        final String prefix = own.keyPrefix() == null ? prefixOfRedis(binder) : own.keyPrefix();
         return new CacheSettings(
                 own.timeToLive() == null ? ttlOfRedis(binder) : checked(OWN + ".", own.timeToLive()),
                 own.caches(),
@@ -43,7 +48,8 @@ record CacheSettings(
                         Objects.requireNonNullElse(own.maxLoadWait(), CacheLimits.DEFAULT_LOAD_WAIT)),
                 Boolean.TRUE.equals(own.transactionAware()),
                 isOn(own.cacheNullValues(), binder, "cache-null-values"),
-                isOn(own.useKeyPrefix(), binder, "use-key-prefix") ? prefix : "",
+                isOn(own.useKeyPrefix(), binder, "use-key-prefix") ? prefix : null,
+                binder.bind("spring.application.name", String.class).orElse(""),
                 isOn(own.enableStatistics(), binder, "enable-statistics"),
                 listAt(binder, "spring.cache.cache-names"),
                 allowed);
@@ -52,7 +58,7 @@ record CacheSettings(
     QuorateCacheConfiguration defaults() {
         final QuorateCacheConfiguration all = QuorateCacheConfiguration.defaultCacheConfig()
                 .entryTtl(ttl)
-                .prefixCacheNameWith(prefix)
+                .orPrefix(prefix)
                 .maxLoadWait(maxLoadWait);
         return cachesNull ? all : all.disableCachingNullValues();
     }
@@ -97,6 +103,11 @@ record CacheSettings(
 
     private static List<String> listAt(final Binder binder, final String name) {
         return binder.bind(name, Bindable.listOf(String.class)).orElse(List.of());
+    }
+
+    private static @Nullable String prefixOfRedis(final Binder binder) {
+        final String prefix = binder.bind(REDIS + "key-prefix", String.class).orElse("");
+        return prefix.isEmpty() ? null : prefix;
     }
 
     private static Duration ttlOfRedis(final Binder binder) {

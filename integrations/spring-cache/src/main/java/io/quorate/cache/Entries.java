@@ -25,6 +25,9 @@ import org.springframework.util.ClassUtils;
  *
  * <p>An entry carries the <em>generation</em> of its cache, which is the version of one further key. A get reads both at once, and a
  * clear writes only that key. No version comes twice, so to delete it clears the cache too.
+ *
+ * <p>An entry also carries a hash of its key's fingerprint and of its <em>owner</em>, and is a miss for any other. So an application without
+ * an owner misses the entries that have one, and the other way round. The owner is no part of the name, so evicts and clears reach every entry.
  */
 final class Entries {
     private static final byte FORMAT = 1;
@@ -71,6 +74,12 @@ final class Entries {
     private final KeyConverters converters;
     private final String identity;
 
+    /** Empty for none. */
+    private final String owner;
+
+    /** Most keys have no fingerprint, and need no second hash. */
+    private final byte[] tagOfPlainKeys;
+
     /** Only for operators: the hash has all that tells keys apart. */
     private final String visiblePrefix;
 
@@ -85,12 +94,15 @@ final class Entries {
             final PendingRemovals removals,
             final String prefix,
             final String cache,
+            final String owner,
             final QuorateCacheConfiguration configuration) {
         this.keys = client.atomic();
         this.writes = writes;
         this.removals = removals;
         this.converters = configuration.converters();
         this.identity = CacheKey.join(Stream.of(prefix, cache));
+        this.owner = owner;
+        this.tagOfPlainKeys = owner.isEmpty() ? new byte[FINGERPRINT_BYTES] : tagOf("");
         final String visible = (prefix + cache).replaceAll("[^\\w.:-]", "_");
         this.visiblePrefix =
                 "spring-cache/" + visible.substring(0, Math.min(visible.length(), MAX_VISIBLE_CHARS)) + "/";
@@ -185,7 +197,7 @@ final class Entries {
                 stored.entry().version());
     }
 
-    private static byte @Nullable [] valueOf(final Address address, final Stored stored) {
+    private byte @Nullable [] valueOf(final Address address, final Stored stored) {
         final Version generation = stored.generation().version();
         final byte[] bytes = stored.entry().bytes();
         if (generation != null
@@ -237,17 +249,19 @@ final class Entries {
         writes.renewOrDelete(generationKey);
     }
 
-    private static byte[] encode(final Address address, final Version generation, final byte[] value) {
+    private byte[] encode(final Address address, final Version generation, final byte[] value) {
         return ByteBuffer.allocate(HEADER_BYTES + value.length)
                 .put(FORMAT)
                 .putLong(generation.timestamp())
                 .putLong(generation.writerId())
-                .put(
-                        address.fingerprint().isEmpty()
-                                ? new byte[FINGERPRINT_BYTES]
-                                : hashOf(address.fingerprint(), FINGERPRINT_BYTES))
+                .put(address.fingerprint().isEmpty() ? tagOfPlainKeys : tagOf(address.fingerprint()))
                 .put(value)
                 .array();
+    }
+
+    /** No fingerprint begins with a length, as joined texts do, so none can pass for one with an owner. */
+    private byte[] tagOf(final String fingerprint) {
+        return hashOf(owner.isEmpty() ? fingerprint : CacheKey.join(Stream.of(owner, fingerprint)), FINGERPRINT_BYTES);
     }
 
     private String nameOf(final String text) {

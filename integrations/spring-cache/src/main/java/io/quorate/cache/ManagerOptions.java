@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 record ManagerOptions(
         Map<String, QuorateCacheConfiguration> named,
         @Nullable QuorateCacheConfiguration ofOthers,
+        String application,
         boolean isTransactionAware,
         boolean hasMetrics,
         List<String> allowedClasses) {

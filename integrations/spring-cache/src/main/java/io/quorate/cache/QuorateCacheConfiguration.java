@@ -23,8 +23,10 @@ public final class QuorateCacheConfiguration {
         Duration ttl = CacheLimits.DEFAULT_TTL;
         BiFunction<Object, @Nullable Object, @Nullable Duration> ttlFunction = (key, value) -> null;
         boolean cachesNull = true;
-        UnaryOperator<String> prefix = name -> "";
         boolean hasOwnPrefix;
+
+        @Nullable
+        UnaryOperator<String> prefix;
 
         @Nullable
         UnaryOperator<ValueSerializer> serializer;
@@ -104,9 +106,10 @@ public final class QuorateCacheConfiguration {
     }
 
     /**
-     * Sets the prefix. Caches with the same prefix and name share their entries.
+     * Sets the prefix. Caches with the same prefix and name share their entries, also between applications.
      *
-     * @param prefix any text; by default empty
+     * @param prefix any text, also an empty one. By default there is none, and an application finds only the entries that were stored under its
+     *     {@code spring.application.name}
      * @return a changed copy
      * @since 0.7.0
      */
@@ -116,7 +119,8 @@ public final class QuorateCacheConfiguration {
     }
 
     /**
-     * Computes the prefix at each call of the cache, on the thread of that call, so it may name the present tenant.
+     * Computes the prefix at each call of the cache, on the thread of that call, so it may name the present tenant. Applications that compute the
+     * same prefix share its entries.
      *
      * @param function takes the cache's name. The manager keeps some state for each result, so there must not be ever new ones
      * @return a changed copy
@@ -130,19 +134,26 @@ public final class QuorateCacheConfiguration {
         });
     }
 
-    /** Without the prefix of the properties, applications would share caches in silence. */
-    QuorateCacheConfiguration orPrefix(final String prefix) {
-        return settings.hasOwnPrefix ? this : prefixCacheNameWith(prefix);
+    /** The prefix of the properties applies unless the code has decided. */
+    QuorateCacheConfiguration orPrefix(final @Nullable String prefix) {
+        return settings.hasOwnPrefix || prefix == null ? this : prefixCacheNameWith(prefix);
+    }
+
+    boolean hasPrefix() {
+        return settings.prefix != null;
     }
 
     /**
-     * Drops the prefix. Caches with different names stay apart.
+     * Drops the prefix. Caches with different names stay apart, and so do applications with different names.
      *
      * @return a changed copy
      * @since 0.7.0
      */
     public QuorateCacheConfiguration disableKeyPrefix() {
-        return prefixCacheNameWith("");
+        return with(copy -> {
+            copy.prefix = null;
+            copy.hasOwnPrefix = true;
+        });
     }
 
     /**
@@ -258,8 +269,10 @@ public final class QuorateCacheConfiguration {
      * @since 0.7.0
      */
     public String getKeyPrefixFor(final String name) {
-        return Objects.requireNonNull(
-                settings.prefix.apply(name), "the function of computePrefixWith has returned null");
+        final UnaryOperator<String> prefix = settings.prefix;
+        return prefix == null
+                ? ""
+                : Objects.requireNonNull(prefix.apply(name), "the function of computePrefixWith has returned null");
     }
 
     Duration ttlOf(final Object key, final @Nullable Object value) {

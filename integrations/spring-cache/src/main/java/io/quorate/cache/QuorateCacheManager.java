@@ -117,8 +117,9 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
                 .orElse(format);
         final CacheValues values = new CacheValues(name, configuration, chosen);
         final CacheCounts counts = new CacheCounts();
+        final String owner = configuration.hasPrefix() ? "" : options.application();
         return new QuorateCache(name, configuration, counts, prefix -> {
-            final Entries entries = new Entries(client, writes, removals, prefix, name, configuration);
+            final Entries entries = new Entries(client, writes, removals, prefix, name, owner, configuration);
             return new Region(
                     entries,
                     new EntryWriter(entries, removals, executor),

@@ -203,6 +203,7 @@ public final class QuorateCacheManagerBuilder {
         final ManagerOptions options = new ManagerOptions(
                 named,
                 createsMissing ? defaults.orPrefix(settings.prefix()) : null,
+                settings.application(),
                 isTransactionAware,
                 hasMetrics,
                 settings.allowedClasses());

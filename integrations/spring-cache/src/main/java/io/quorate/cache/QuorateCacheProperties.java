@@ -14,7 +14,7 @@ import org.springframework.util.unit.DataSize;
  *
  * @param timeToLive How long an entry lives. By default one hour.
  * @param cacheNullValues Whether null is cached like any value. By default true.
- * @param keyPrefix Applications with the same prefix share their caches. By default empty.
+ * @param keyPrefix Applications with the same prefix share their caches. Without one, each finds only the entries of its spring.application.name.
  * @param useKeyPrefix Whether the prefix applies. By default true.
  * @param enableStatistics Whether Micrometer gets the metrics of caches. By default true.
  * @param caches Settings of single caches, by their names.

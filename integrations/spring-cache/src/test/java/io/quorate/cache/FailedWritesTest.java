@@ -85,6 +85,7 @@ class FailedWritesTest {
                     removals,
                     "",
                     "c",
+                    "",
                     QuorateCacheConfiguration.defaultCacheConfig());
             final Entries.Address address = entries.addressOf("k");
             entries.put(address, entries.generation(), new Entries.Content(new byte[1], Duration.ofHours(1)));
