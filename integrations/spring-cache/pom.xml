@@ -53,7 +53,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
-      <artifactId>spring-context-support</artifactId>
+      <artifactId>spring-tx</artifactId>
       <version>6.2.19</version>
       <scope>provided</scope>
       <exclusions>

@@ -24,9 +24,26 @@ final class AsyncCall {
     private final Map<String, OpenMisses.FutureMiss> misses = new ConcurrentHashMap<>();
     private volatile CompletableFuture<?> lastMove = NO_MOVE;
     private volatile Runnable callerCheck = () -> {};
+    private volatile @Nullable Transaction transaction = Transaction.ofThisThread();
 
     AsyncCall(final CacheThreads threads) {
         this.threads = threads;
+    }
+
+    Executor executor() {
+        return threads;
+    }
+
+    /** That of the caller, or that of the last subscriber that had one. */
+    @Nullable
+    Transaction transaction() {
+        return transaction;
+    }
+
+    void joinTransaction(final @Nullable Transaction ofSubscriber) {
+        if (ofSubscriber != null) {
+            transaction = ofSubscriber;
+        }
     }
 
     interface Step<E extends Throwable> {

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.Spliterator;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ import org.springframework.util.ReflectionUtils;
  * <p>Equal keys must have the same <em>text</em>, or an evict would miss. So an object of an unknown class counts by its
  * {@code toString()}, as on Redis: its fields may hold more than {@code equals} looks at. But {@code toString()} may also show less.
  * So the fields make a <em>fingerprint</em>, and an entry with another one is a miss. So does the order of a map or a set.
+ * A key for which equal keys may still have another text is not cached.
  *
  * <p>Texts must never change, or evicts would not reach the entries of other releases.
  */
@@ -62,7 +64,19 @@ final class CacheKey {
     private CacheKey() {}
 
     static String textOf(final Object key, final KeyConverters converters) {
-        return new Naming(converters).of(key);
+        return new Naming(converters, part -> false).of(key);
+    }
+
+    /** Whether equal keys have its text. This costs more than the text, so only puts ask. */
+    static boolean isFoundByEqualKeys(final Object key, final KeyConverters converters) {
+        final Naming naming = new Naming(converters, EqualTwins::existWithOtherText);
+        naming.of(key);
+        return naming.isFoundByEqualKeys;
+    }
+
+    /** Whether it cannot change, and its text tells all about it. */
+    static boolean isPlain(final Object key) {
+        return key instanceof String || ClassUtils.isPrimitiveWrapper(key.getClass());
     }
 
     /** The class of a key, or those of a method's arguments. A log must not show their content. */
@@ -78,23 +92,34 @@ final class CacheKey {
 
     private static final class Naming {
         private final KeyConverters converters;
+        private final Predicate<Object> hasTwinWithOtherText;
+        private boolean isFoundByEqualKeys = true;
         private int depth;
         private int objects;
 
-        Naming(final KeyConverters converters) {
+        Naming(final KeyConverters converters, final Predicate<Object> hasTwinWithOtherText) {
             this.converters = converters;
+            this.hasTwinWithOtherText = hasTwinWithOtherText;
+        }
+
+        private void noteTwinsOf(final Object part) {
+            isFoundByEqualKeys = false;
+            KeyClass.of(part).warnOnceOfEqualTwins();
         }
 
         String of(final @Nullable Object given) {
             final Object part = given == null ? null : converters.convert(given);
-            if (part instanceof Record) {
-                KeyClass.of(part).warnOnceOfOwnEquals();
+            if (part instanceof Record && KeyClass.of(part).hasOwnEquals()) {
+                noteTwinsOf(part);
             }
             return describe(part, this::of, this::ofOther);
         }
 
         private String ofOther(final Object part) {
             if (hasOwnText(part)) {
+                if (hasTwinWithOtherText.test(part)) {
+                    noteTwinsOf(part);
+                }
                 return part.toString();
             }
             final KeyClass type = KeyClass.of(part);
@@ -106,7 +131,9 @@ final class CacheKey {
             if (type.hasStableHash(part)) {
                 return "hash " + part.hashCode();
             }
-            type.warnOnceOfOwnEquals();
+            if (type.hasOwnEquals()) {
+                noteTwinsOf(part);
+            }
             depth++;
             final String fields = join(fieldsOf(part).map(this::of));
             depth--;
@@ -121,8 +148,20 @@ final class CacheKey {
         } catch (final RuntimeException e) {
             NEVER_HITS.log(
                     "a cache key cannot be compared, so it always misses; name the key, as in key = \"#id\"",
-                    e.toString());
+                    e instanceof TooLarge
+                            ? e.getMessage()
+                            : typesOf(key) + " has thrown " + e.getClass().getName());
             return UUID.randomUUID().toString();
+        }
+    }
+
+    /** Unlike the exceptions of a key's own code, it shows no content. */
+    private static final class TooLarge extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        TooLarge(final Class<?> type) {
+            super(type.getName() + " is a proxy, or lies beyond " + MAX_DEPTH + " levels or " + MAX_OBJECTS
+                    + " objects");
         }
     }
 
@@ -139,7 +178,7 @@ final class CacheKey {
 
         String of(final @Nullable Object given) {
             final Object part = given == null ? null : converters.convert(given);
-            if (part != null && part.getClass().getName().startsWith("org.hibernate.collection.") && objects > 0) {
+            if (part != null && isLazyCollection(part) && objects > 0) {
                 // To look would load it, and its entity has an ID.
                 return "";
             }
@@ -176,8 +215,7 @@ final class CacheKey {
                 return hasOwnText(part) ? part.toString() : "";
             }
             if (++objects > MAX_OBJECTS || path.size() > MAX_DEPTH || isProxy(part)) {
-                throw new IllegalArgumentException(part.getClass().getName() + " is a proxy, or lies beyond "
-                        + MAX_DEPTH + " levels or " + MAX_OBJECTS + " objects");
+                throw new TooLarge(part.getClass());
             }
             return join(fieldsOf(part).map(this::of));
         }
@@ -228,7 +266,7 @@ final class CacheKey {
     }
 
     /** The JDK's classes never are, whatever a JVM has opened. */
-    private static boolean isOpen(final Class<?> type) {
+    static boolean isOpen(final Class<?> type) {
         return !type.getName().startsWith("java.") && !FIELDS.get(type).isEmpty();
     }
 
@@ -245,7 +283,11 @@ final class CacheKey {
         return !String.valueOf(key).startsWith(nameOf(key.getClass()) + "@");
     }
 
-    private static boolean isProxy(final Object key) {
+    static boolean isLazyCollection(final Object part) {
+        return part.getClass().getName().startsWith("org.hibernate.collection.");
+    }
+
+    static boolean isProxy(final Object key) {
         return !nameOf(key.getClass()).equals(key.getClass().getName());
     }
 }

@@ -46,7 +46,7 @@ record CacheSettings(
                 CacheLimits.loadWait(
                         OWN + ".max-load-wait",
                         Objects.requireNonNullElse(own.maxLoadWait(), CacheLimits.DEFAULT_LOAD_WAIT)),
-                Boolean.TRUE.equals(own.transactionAware()),
+                !Boolean.FALSE.equals(own.transactionAware()),
                 isOn(own.cacheNullValues(), binder, "cache-null-values"),
                 isOn(own.useKeyPrefix(), binder, "use-key-prefix") ? prefix : null,
                 binder.bind("spring.application.name", String.class).orElse(""),

@@ -22,7 +22,7 @@ final class CacheWrites {
     private static final byte[] MARK = {0};
 
     /** Short, since what an expired value leaves behind does as well. */
-    private static final Duration MARK_TTL = Duration.ofSeconds(10);
+    static final Duration MARK_TTL = Duration.ofSeconds(10);
 
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 

@@ -13,12 +13,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.ClassUtils;
 
 /**
  * The stored entries of one cache.
@@ -53,7 +53,16 @@ final class Entries {
             @Nullable Version version) {
 
         Found missIf(final boolean isMiss) {
-            return isMiss ? new Found(generation, null, version) : this;
+            return isMiss ? withValue(null) : this;
+        }
+
+        Found withValue(final byte @Nullable [] other) {
+            return new Found(generation, other, version);
+        }
+
+        /** Whether no put, evict or clear lies between the two gets. */
+        boolean isOfSameWritesAs(final Found other) {
+            return Objects.equals(generation, other.generation) && Objects.equals(version, other.version);
         }
     }
 
@@ -123,9 +132,9 @@ final class Entries {
 
     Address addressOf(final Object given) {
         final Object key = converters.convert(given);
-        final boolean isPlain = key instanceof String || ClassUtils.isPrimitiveWrapper(key.getClass());
         return new Address(
-                nameOf(CacheKey.textOf(given, converters)), isPlain ? "" : CacheKey.fingerprintOf(key, converters));
+                nameOf(CacheKey.textOf(given, converters)),
+                CacheKey.isPlain(key) ? "" : CacheKey.fingerprintOf(key, converters));
     }
 
     /** Null for a miss. It gives no generation: with a stale one, a put would be lost. */
@@ -239,6 +248,25 @@ final class Entries {
                         encode(address, miss.generation(), content.bytes()),
                         content.ttl(),
                         miss.version());
+    }
+
+    /**
+     * Puts a value that was loaded long ago, unless the key was written since its miss. Spring does not tell a load from a {@code @CachePut}
+     * that follows a miss, so a different value does not stay either. Returns false if the nodes refuse the value, and the key has lost its
+     * entry instead.
+     */
+    boolean putUnlessWritten(final Address address, final Found miss, final Content content) {
+        final CacheWrites.Replacement end = replace(address, miss, content);
+        if (end == CacheWrites.Replacement.REFUSED
+                || (end == CacheWrites.Replacement.CHANGED_MEANWHILE && holdsOtherThan(address, content))) {
+            evict(address);
+        }
+        return end != CacheWrites.Replacement.REFUSED;
+    }
+
+    private boolean holdsOtherThan(final Address address, final Content content) {
+        final byte[] present = getToReplace(address).value();
+        return present != null && !Arrays.equals(present, content.bytes());
     }
 
     void evict(final Address address) {

@@ -26,6 +26,11 @@ final class EntryWriter {
                 address.name(), () -> entries.put(address, generation.get(), content), () -> entries.evict(address));
     }
 
+    boolean putUnlessWritten(final Entries.Address address, final Entries.Found miss, final Entries.Content content) {
+        return write(
+                address.name(), () -> entries.putUnlessWritten(address, miss, content), () -> entries.evict(address));
+    }
+
     void evict(final Entries.Address address) {
         final Runnable evict = () -> entries.evict(address);
         write(address.name(), asWrite(evict), evict);

@@ -70,12 +70,16 @@ final class KeyClass {
         return showsItsState;
     }
 
-    /** For a key that is named by its fields. */
-    void warnOnceOfOwnEquals() {
-        if (hasOwnEquals && !hasWarned.getAndSet(true)) {
+    /** Whether equal objects may differ in their fields. */
+    boolean hasOwnEquals() {
+        return hasOwnEquals;
+    }
+
+    void warnOnceOfEqualTwins() {
+        if (!hasWarned.getAndSet(true)) {
             LoggerFactory.getLogger(QuorateCacheManager.class)
                     .warn(
-                            "the cache key {} has its own equals, but counts by all its fields, so an evict by an equal key may miss it:"
+                            "the cache key {} is not cached, since equal keys may differ in their fields or text, and an evict by one would miss the other:"
                                     + " give it a text by QuorateCacheConfiguration.withKeyConverter, or name the key, as in key = \"#id\"",
                             type.getName());
         }

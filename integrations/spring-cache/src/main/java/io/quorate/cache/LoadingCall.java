@@ -1,7 +1,7 @@
 package io.quorate.cache;
 
-import io.quorate.version.Version;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
@@ -9,7 +9,8 @@ import org.springframework.cache.support.NullValue;
 /** One call with {@code sync = true}: it hits, takes the value of another's load, or loads. */
 final class LoadingCall {
     private final Entries entries;
-    private final EntryWriter writer;
+    private final WritePath path;
+    private final CacheableKeys keys;
     private final CacheValues values;
     private final CacheCounts counts;
     private final SharedLoads loads;
@@ -24,14 +25,16 @@ final class LoadingCall {
 
     LoadingCall(
             final Entries entries,
-            final EntryWriter writer,
+            final WritePath path,
+            final CacheableKeys keys,
             final CacheValues values,
             final CacheCounts counts,
             final SharedLoads loads,
             final Object key,
             final Caller caller) {
         this.entries = entries;
-        this.writer = writer;
+        this.path = path;
+        this.keys = keys;
         this.values = values;
         this.counts = counts;
         this.loads = loads;
@@ -41,54 +44,70 @@ final class LoadingCall {
     }
 
     CompletableFuture<Object> start() {
+        if (path.holds(address)) {
+            return read();
+        }
         return caller.readLocally(entries, address).thenCompose(bytes -> hitOr(bytes.orElse(null), this::read));
     }
 
     private CompletableFuture<Object> read() {
         final long ended = loads.endedCount(address);
+        return readOr(miss -> path.sharesLoads(address) ? takeTurn(miss, ended) : loadAlone(miss));
+    }
+
+    private CompletableFuture<Object> readOr(final Function<Entries.Found, CompletableFuture<Object>> onMiss) {
         return caller.read(entries, address)
-                .thenCompose(found -> hitOr(found.value(), () -> takeTurn(found.generation(), ended)));
+                .thenApply(found -> path.asSeen(address, found))
+                .thenCompose(found -> hitOr(found.value(), () -> onMiss.apply(found)));
     }
 
-    private CompletableFuture<Object> takeTurn(final @Nullable Version generation, final long endedBeforeMiss) {
-        final SharedLoads.Turn turn = loads.beginOrJoin(address, generation, outer);
+    private CompletableFuture<Object> takeTurn(final Entries.Found miss, final long endedBeforeMiss) {
+        final SharedLoads.Turn turn = loads.beginOrJoin(address, miss.generation(), outer);
         if (turn instanceof SharedLoads.Wait wait) {
-            return caller.after(wait.outcome(), outcome -> afterWait(outcome, generation));
+            return caller.after(wait.outcome(), outcome -> afterWait(outcome, miss));
         }
-        return ((SharedLoads.Load) turn).run(loads.endedCount(address) == endedBeforeMiss ? this::load : this::recheck);
+        return ((SharedLoads.Load) turn)
+                .run(load -> loads.endedCount(address) == endedBeforeMiss
+                        ? load(load, miss)
+                        : readOr(again -> load(load, again)));
     }
 
-    private CompletableFuture<Object> afterWait(final SharedLoads.Outcome outcome, final @Nullable Version generation) {
+    private CompletableFuture<Object> afterWait(final SharedLoads.Outcome outcome, final Entries.Found miss) {
         if (outcome == SharedLoads.NoValue.READ_AGAIN) {
             return read();
         }
+        if (outcome == SharedLoads.NoValue.LOAD_ALONE) {
+            return loadAlone(miss);
+        }
         if (outcome instanceof SharedLoads.Value value) {
             // A value that cannot be read back serves no other caller, so all load at once.
-            return hitOr(value.bytes(), () -> loadAlone(generation));
+            return hitOr(value.bytes(), () -> loadAlone(miss));
         }
         // Waiters share one further try. With more, the last would wait for every other's failure.
         final boolean isSecond = hasMetFailure;
         hasMetFailure = true;
-        return isSecond ? loadAlone(generation) : read();
+        return isSecond ? loadAlone(miss) : read();
     }
 
-    private CompletableFuture<Object> loadAlone(final @Nullable Version generation) {
-        return loads.beginAlone(address, generation, outer).run(this::load);
+    private CompletableFuture<Object> loadAlone(final Entries.Found miss) {
+        return loads.beginAlone(address, miss.generation(), outer).run(load -> load(load, miss));
     }
 
-    private CompletableFuture<Object> recheck(final SharedLoads.Load load) {
-        return caller.read(entries, address).thenCompose(found -> hitOr(found.value(), () -> load(load)));
-    }
-
-    private CompletableFuture<Object> load(final SharedLoads.Load load) {
+    private CompletableFuture<Object> load(final SharedLoads.Load load, final Entries.Found miss) {
         counts.misses().increment();
-        return caller.after(load.callLoader(caller::load), value -> store(load, value));
+        return caller.after(load.callLoader(caller::load), value -> store(load, miss, value));
     }
 
-    private CompletableFuture<Object> store(final SharedLoads.Load load, final @Nullable Object value) {
+    private CompletableFuture<Object> store(
+            final SharedLoads.Load load, final Entries.Found miss, final @Nullable Object value) {
         final Entries.Content content = values.encode(key, value);
-        load.share(content.bytes());
-        counts.countPut(writer.put(address, load.hasCleared() ? entries::generation : load::generation, content));
+        if (keys.admits(key, !entries.addressOf(key).equals(address))) {
+            load.share(content.bytes());
+            path.put(new WritePath.Put(
+                    key, value, address, content, miss, load.hasCleared() ? entries::generation : load::generation));
+        } else {
+            load.keepToItself();
+        }
         return CompletableFuture.completedFuture(value == null ? NullValue.INSTANCE : value);
     }
 

@@ -27,8 +27,8 @@ final class OpenMisses {
     /** What the get before a put has learned. */
     sealed interface Reading {}
 
-    /** {@code fingerprint} is that of the key at its miss. */
-    record Generation(Version version, String fingerprint) implements Reading {}
+    /** {@code ofEntry} is the version of whatever the key held at its miss. */
+    record Generation(Version version, @Nullable Version ofEntry) implements Reading {}
 
     enum NoGeneration implements Reading {
         NO_MISS,

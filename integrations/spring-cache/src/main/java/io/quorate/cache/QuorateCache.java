@@ -5,9 +5,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.cache.Cache;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
 
 /** Spring's view of a cache. It passes each call to the {@link Region} of the present prefix. */
@@ -22,12 +24,12 @@ final class QuorateCache extends AbstractValueAdaptingCache {
             final String name,
             final QuorateCacheConfiguration configuration,
             final CacheCounts counts,
-            final Function<String, Region> newRegion) {
+            final BiFunction<Cache, String, Region> newRegion) {
         super(configuration.getAllowCacheNullValues());
         this.name = name;
         this.configuration = configuration;
         this.counts = counts;
-        this.newRegion = newRegion;
+        this.newRegion = prefix -> newRegion.apply(this, prefix);
     }
 
     private Region region() {

@@ -74,7 +74,7 @@ public class QuorateCacheAutoConfiguration {
             if (!namesOf(context, QuorateCacheManager.class.getName()).isEmpty()) {
                 CUSTOMIZERS.forEach(type -> namesOf(context, type)
                         .forEach(name -> LOG.warn(
-                                "the bean {} has no effect on Quorate's caches: move its settings, such as transaction awareness, TTLs and serializers,"
+                                "the bean {} has no effect on Quorate's caches: move its settings, such as TTLs, prefixes and serializers,"
                                         + " to a QuorateCacheManagerBuilderCustomizer or to {}.*",
                                 name,
                                 CacheSettings.OWN)));

@@ -8,12 +8,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
 import org.springframework.cache.support.AbstractCacheManager;
-import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
@@ -21,6 +25,8 @@ import org.springframework.context.ConfigurableApplicationContext;
  *
  * <p><b>Guarantee.</b> Once an evict or a clear has returned, no instance reads an entry whose put had returned before it began.
  * With {@linkplain QuorateCacheConfiguration#enableLocalHits local hits}, other instances may do so for {@code maxStaleness}.
+ *
+ * <p><b>Transactions.</b> Within one of Spring's transactions, puts wait for the commit. Evicts and clears happen at once, and again after it.
  *
  * <p><b>Threads.</b> Thread-safe. Calls block like those of the client. Futures complete on daemon threads of this manager, which end when idle.
  *
@@ -37,6 +43,7 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
     private final ValueFormat format;
     private final CacheThreads executor;
     private final PendingRemovals removals;
+    private final Supplier<CacheErrorHandler> errorHandler;
     private final Map<String, QuorateCache> created = new ConcurrentHashMap<>();
     private final List<Consumer<QuorateCache>> observers = new CopyOnWriteArrayList<>();
 
@@ -58,6 +65,12 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
         this.format = defaultFormat(context, options);
         this.executor = new CacheThreads(client, context.getClassLoader());
         this.removals = new PendingRemovals(executor, System::nanoTime);
+        final ObjectProvider<CacheAspectSupport> interceptors =
+                context.getBeanFactory().getBeanProvider(CacheAspectSupport.class);
+        this.errorHandler = () -> interceptors.stream()
+                .findFirst()
+                .map(CacheAspectSupport::getErrorHandler)
+                .orElseGet(SimpleCacheErrorHandler::new);
     }
 
     /**
@@ -118,21 +131,22 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
         final CacheValues values = new CacheValues(name, configuration, chosen);
         final CacheCounts counts = new CacheCounts();
         final String owner = configuration.hasPrefix() ? "" : options.application();
-        return new QuorateCache(name, configuration, counts, prefix -> {
+        return new QuorateCache(name, configuration, counts, (cache, prefix) -> {
             final Entries entries = new Entries(client, writes, removals, prefix, name, owner, configuration);
+            final EntryWriter writer = new EntryWriter(entries, removals, executor);
             return new Region(
                     entries,
-                    new EntryWriter(entries, removals, executor),
+                    writer,
+                    new WritePaths(
+                            new WritePath.Direct(writer, counts),
+                            new LateFailures(cache, errorHandler),
+                            options.isTransactionAware()),
+                    new CacheableKeys(configuration.converters()),
                     values,
                     counts,
                     new SharedLoads(configuration.loadWait()),
                     executor);
         });
-    }
-
-    @Override
-    protected Cache decorateCache(final Cache cache) {
-        return options.isTransactionAware() ? new TransactionAwareCacheDecorator(cache) : cache;
     }
 
     /**

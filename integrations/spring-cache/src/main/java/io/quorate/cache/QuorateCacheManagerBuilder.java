@@ -168,8 +168,7 @@ public final class QuorateCacheManagerBuilder {
     }
 
     /**
-     * Defers puts, evicts and clears within a transaction until its commit, and drops them at a rollback. It needs {@code spring-tx} and
-     * {@code spring-context-support}.
+     * Lets puts within a transaction wait for its commit, and repeats evicts and clears after it, even if a property has turned that off.
      *
      * @return this builder
      * @since 0.7.0
@@ -207,17 +206,6 @@ public final class QuorateCacheManagerBuilder {
                 isTransactionAware,
                 hasMetrics,
                 settings.allowedClasses());
-        if (isTransactionAware) {
-            final String option = CacheSettings.OWN + ".transaction-aware=true, or transactionAware(),";
-            require(
-                    option,
-                    "org.springframework.transaction.support.TransactionSynchronization",
-                    "org.springframework:spring-tx");
-            require(
-                    option,
-                    "org.springframework.cache.transaction.TransactionAwareCacheDecorator",
-                    "org.springframework:spring-context-support");
-        }
         options.configurations()
                 .map(QuorateCacheConfiguration::local)
                 .filter(Objects::nonNull)

@@ -19,7 +19,7 @@ import org.springframework.util.unit.DataSize;
  * @param enableStatistics Whether Micrometer gets the metrics of caches. By default true.
  * @param caches Settings of single caches, by their names.
  * @param allowedClasses Further classes that entries may hold, as patterns of ObjectInputFilter such as com.example.**.
- * @param transactionAware Whether puts, evicts and clears within a transaction wait for its commit. By default false. Since 0.7.0.
+ * @param transactionAware Whether puts within a transaction wait for its commit, and evicts and clears are repeated after it. By default true. Since 0.7.0.
  * @param maxLoadWait How long a caller with sync = true waits for the load of another. By default one minute. Since 0.7.0.
  */
 @ConfigurationProperties(prefix = "spring.cache.quorate", ignoreUnknownFields = false)

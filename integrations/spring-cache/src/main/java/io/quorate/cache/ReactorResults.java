@@ -37,8 +37,16 @@ final class ReactorResults {
 
     static @Nullable Object forCaller(
             final @Nullable Object result, final AsyncCall call, final boolean evictsAfterwards) {
-        return across(
-                result, caller -> new Boundary.AtCaller(caller, call, evictsAfterwards, result instanceof Flux<?>));
+        return across(result, caller -> {
+            call.joinTransaction(transactionOf(caller, call));
+            return new Boundary.AtCaller(caller, call, evictsAfterwards, result instanceof Flux<?>);
+        });
+    }
+
+    private static @Nullable Transaction transactionOf(final CoreSubscriber<?> caller, final AsyncCall call) {
+        final Transaction reactive =
+                Transaction.IS_POSSIBLE ? ReactiveTransactions.in(caller.currentContext(), call.executor()) : null;
+        return reactive == null ? Transaction.current() : reactive;
     }
 
     private static @Nullable Object across(

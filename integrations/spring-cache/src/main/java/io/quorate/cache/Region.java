@@ -9,29 +9,34 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The operations of a cache under one prefix. Every write has taken effect when it returns. Results are as {@link CacheValues} decodes them. */
+/** The operations of a cache under one prefix. Outside a transaction, every write has taken effect when it returns. Results are as {@link CacheValues} decodes them. */
 final class Region {
     private static final int MAX_REPLACEMENTS = 100;
 
     private final Entries entries;
     private final EntryWriter writer;
+    private final WritePaths paths;
+    private final CacheableKeys keys;
     private final CacheValues values;
     private final CacheCounts counts;
     private final SharedLoads loads;
     private final Executor executor;
     private final OpenMisses misses = new OpenMisses(System::nanoTime);
-    private final RareWarning changedKeys = new RareWarning();
     private final Outage outage = new Outage();
 
     Region(
             final Entries entries,
             final EntryWriter writer,
+            final WritePaths paths,
+            final CacheableKeys keys,
             final CacheValues values,
             final CacheCounts counts,
             final SharedLoads loads,
             final Executor executor) {
         this.entries = entries;
         this.writer = writer;
+        this.paths = paths;
+        this.keys = keys;
         this.values = values;
         this.counts = counts;
         this.loads = loads;
@@ -50,11 +55,12 @@ final class Region {
     Object get(final Object key) {
         final Entries.Address address = entries.addressOf(key);
         final Consumer<OpenMisses.Reading> onMiss = reading -> misses.addForThisThread(address.name(), reading);
+        final WritePath path = paths.current();
         try {
-            final Object local = hit(entries.localValue(address));
-            return local != null ? local : hitOrMiss(address, entries.get(address), onMiss);
+            final Object local = path.holds(address) ? null : hit(entries.localValue(address));
+            return local != null ? local : hitOrMiss(key, address, path.asSeen(address, entries.get(address)), onMiss);
         } catch (final QuorateException e) {
-            noteFailure(address, e, onMiss);
+            noteFailure(key, address, e, onMiss);
             throw e;
         }
     }
@@ -67,18 +73,22 @@ final class Region {
         final Consumer<OpenMisses.Reading> onMiss =
                 reading -> misses.addForFuture(address.name(), reading, call, annotated);
         final CompletableFuture<Optional<Object>> result = new CompletableFuture<>();
-        entries.localValueLater(address, executor)
-                .thenApply(bytes -> bytes.map(this::hit))
+        final WritePath path = paths.current();
+        final CompletableFuture<Optional<byte[]>> copy = path.holds(address)
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : entries.localValueLater(address, executor);
+        copy.thenApply(bytes -> bytes.map(this::hit))
                 .thenCompose(local -> local.isPresent()
                         ? CompletableFuture.completedFuture(local)
                         : entries.getLater(address, executor)
-                                .thenApply(found -> Optional.ofNullable(hitOrMiss(address, found, onMiss))))
+                                .thenApply(found -> Optional.ofNullable(
+                                        hitOrMiss(key, address, path.asSeen(address, found), onMiss))))
                 .whenComplete((value, error) -> {
                     AsyncCall.checkCallerOf(annotated);
                     if (error == null) {
                         call.continueHere(() -> AsyncCall.runIn(annotated, () -> result.complete(value)));
                     } else {
-                        noteFailure(address, error, onMiss);
+                        noteFailure(key, address, error, onMiss);
                         result.completeExceptionally(error);
                     }
                 });
@@ -94,20 +104,28 @@ final class Region {
     }
 
     private @Nullable Object hitOrMiss(
-            final Entries.Address address, final Entries.Found found, final Consumer<OpenMisses.Reading> onMiss) {
+            final Object key,
+            final Entries.Address address,
+            final Entries.Found found,
+            final Consumer<OpenMisses.Reading> onMiss) {
         final Object value = hit(found.value());
         if (value == null) {
             counts.misses().increment();
+            keys.noteMiss(key, address);
             if (found.generation() != null) {
-                onMiss.accept(new OpenMisses.Generation(found.generation(), address.fingerprint()));
+                onMiss.accept(new OpenMisses.Generation(found.generation(), found.version()));
             }
         }
         return value;
     }
 
     private void noteFailure(
-            final Entries.Address address, final Throwable error, final Consumer<OpenMisses.Reading> onMiss) {
+            final Object key,
+            final Entries.Address address,
+            final Throwable error,
+            final Consumer<OpenMisses.Reading> onMiss) {
         final QuorateException timeout = Outage.timeoutIn(error);
+        keys.noteMiss(key, address);
         onMiss.accept(OpenMisses.NoGeneration.FAILED);
         if (timeout != null) {
             outage.begin(timeout, () -> entries.read(address));
@@ -115,29 +133,35 @@ final class Region {
     }
 
     CompletableFuture<Object> getOrLoad(final Object key, final Caller caller) {
-        return new LoadingCall(entries, writer, values, counts, loads, key, caller).start();
+        return new LoadingCall(entries, paths.current(), keys, values, counts, loads, key, caller).start();
     }
 
     void put(final Object key, final @Nullable Object value) {
         final Entries.Address address = entries.addressOf(key);
         final OpenMisses.Reading miss = misses.take(address.name());
-        if (miss instanceof OpenMisses.Generation read && !read.fingerprint().equals(address.fingerprint())) {
-            // Under the fields of the miss, the value might be wrong: this put may be that of another key with the same
-            // text.
-            changedKeys.log(
-                    "a cache key has changed its fields between its miss and its put, so it may never hit; make fields that are filled later transient"
-                            + " (in Kotlin: @delegate:Transient val ... by lazy), or name the key, as in key = \"#id\"",
-                    CacheKey.typesOf(key));
-        }
+        final boolean isCacheable = keys.admitsPut(key, address);
         final Supplier<@Nullable Version> generation = generationAfter(miss);
+        final WritePath path = paths.current();
         final Entries.Content content;
         try {
             content = values.encode(key, value);
         } catch (final RuntimeException e) {
-            writer.evict(address);
+            path.evict(key, address);
             throw e;
         }
-        counts.countPut(writer.put(address, generation, content));
+        if (isCacheable) {
+            path.put(new WritePath.Put(key, value, address, content, foundBy(miss), generation));
+        } else {
+            // This may be a @CachePut, whose older value must not stay.
+            path.evict(key, address);
+        }
+    }
+
+    private static Entries.@Nullable Found foundBy(final OpenMisses.Reading miss) {
+        if (miss instanceof OpenMisses.Generation read) {
+            return new Entries.Found(read.version(), null, read.ofEntry());
+        }
+        return miss == OpenMisses.NoGeneration.FAILED ? new Entries.Found(null, null, null) : null;
     }
 
     private Supplier<@Nullable Version> generationAfter(final OpenMisses.Reading miss) {
@@ -156,6 +180,23 @@ final class Region {
     Object putIfAbsent(final Object key, final @Nullable Object value) {
         final Entries.Address address = entries.addressOf(key);
         final Entries.Content content = values.encode(key, value);
+        if (!keys.admitsPut(key, address)) {
+            return null;
+        }
+        final WritePath path = paths.current();
+        if (!path.holds(address)) {
+            return claim(key, address, content, path);
+        }
+        final Object present =
+                values.decode(path.asSeen(address, entries.get(address)).value());
+        if (present == null) {
+            path.put(new WritePath.Put(key, value, address, content, null, entries::generation));
+        }
+        return present;
+    }
+
+    private @Nullable Object claim(
+            final Object key, final Entries.Address address, final Entries.Content content, final WritePath path) {
         writer.settle(address);
         for (int i = 0; i < MAX_REPLACEMENTS; i++) {
             final Entries.Found found = entries.getToReplace(address);
@@ -163,6 +204,7 @@ final class Region {
             if (present != null) {
                 return present;
             }
+            path.noteClaim(key, address);
             final CacheWrites.Replacement end = entries.replace(address, found, content);
             if (end != CacheWrites.Replacement.CHANGED_MEANWHILE) {
                 counts.countPut(end == CacheWrites.Replacement.DONE);
@@ -174,12 +216,12 @@ final class Region {
     }
 
     void evict(final Object key) {
-        writer.evict(entries.addressOf(key));
+        paths.current().evict(key, entries.addressOf(key));
         counts.removals().increment();
     }
 
     void clear() {
-        writer.clear();
+        paths.current().clear();
         misses.forgetOfThisThread();
         loads.noteClearByThisThread();
     }

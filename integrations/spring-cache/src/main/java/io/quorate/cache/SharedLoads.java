@@ -46,6 +46,7 @@ final class SharedLoads {
 
     enum NoValue implements Outcome {
         READ_AGAIN,
+        LOAD_ALONE,
         FAILED
     }
 
@@ -98,6 +99,11 @@ final class SharedLoads {
         /** Call it before the value is stored. */
         void share(final byte[] loaded) {
             value.complete(new Value(loaded));
+        }
+
+        /** Its value serves no other caller. */
+        void keepToItself() {
+            value.complete(NoValue.LOAD_ALONE);
         }
 
         private void end(final Outcome outcome) {

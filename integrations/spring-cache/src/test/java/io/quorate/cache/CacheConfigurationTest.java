@@ -11,7 +11,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quorate.spring.QuorateAutoConfiguration;
 import io.quorate.testkit.internal.Poll;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -23,9 +22,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.logging.Logger;
-import java.util.logging.SimpleFormatter;
-import java.util.logging.StreamHandler;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -91,7 +87,6 @@ class CacheConfigurationTest {
                 "caches.a.max-staleness=1s",
                 "caches.a.refresh-ahead=true",
                 "max-load-wait=0",
-                "transaction-aware=true",
                 "allowed-classes=a=b"
             })
     void shouldNameThePropertyWhenItIsWrong(final String setting) {
@@ -157,20 +152,6 @@ class CacheConfigurationTest {
         return text;
     }
 
-    private static String warningsOf(final Runnable action) {
-        final ByteArrayOutputStream log = new ByteArrayOutputStream();
-        final StreamHandler handler = new StreamHandler(log, new SimpleFormatter());
-        final Logger logger = Logger.getLogger("io.quorate.cache");
-        logger.addHandler(handler);
-        try {
-            action.run();
-        } finally {
-            logger.removeHandler(handler);
-            handler.close();
-        }
-        return log.toString(StandardCharsets.UTF_8);
-    }
-
     private void customized(final QuorateCacheManagerBuilderCustomizer customizer, final Consumer<CacheManager> test) {
         runner.withBean(QuorateCacheManagerBuilderCustomizer.class, () -> customizer)
                 .run(context -> test.accept(context.getBean(CacheManager.class)));
@@ -178,7 +159,7 @@ class CacheConfigurationTest {
 
     @Test
     void shouldWarnAndKeepTheTypesWhenTheSerializerOfSessionsLosesThem() {
-        assertTrue(warningsOf(() -> runner.withBean(
+        assertTrue(Warnings.of(() -> runner.withBean(
                                 "springSessionConversionService",
                                 GenericConversionService.class,
                                 CacheConfigurationTest::asText)
@@ -216,11 +197,11 @@ class CacheConfigurationTest {
                         "converted", builder.cacheDefaults().withKeyConverter(Email.class, Email::lowerCase)),
                 manager -> {
                     final Cache cache = manager.getCache("converted");
-                    assertEquals("", warningsOf(() -> cache.put(new QuorateCacheTest.Pair(1, new Email("Ada")), "v")));
+                    assertEquals("", Warnings.of(() -> cache.put(new QuorateCacheTest.Pair(1, new Email("Ada")), "v")));
                     assertEquals("v", cache.get(new QuorateCacheTest.Pair(1, new Email("ADA")), String.class));
                     cache.evict(new QuorateCacheTest.Pair(1, new Email("ada")));
                     assertNull(cache.get(new QuorateCacheTest.Pair(1, new Email("Ada"))));
-                    assertTrue(warningsOf(() -> manager.getCache("other").get(new Email("Ada")))
+                    assertTrue(Warnings.of(() -> manager.getCache("other").get(new Email("Ada")))
                             .contains("withKeyConverter"));
                 });
     }

@@ -47,7 +47,8 @@ class OwnersTest {
         final GenericApplicationContext context = new GenericApplicationContext();
         context.setEnvironment(environment);
         final QuorateCacheManagerBuilder builder = QuorateCacheManager.builder(client, context);
-        managers.add(builder.cacheDefaults(change.apply(builder.cacheDefaults())).build());
+        managers.add(
+                builder.cacheDefaults(change.apply(builder.cacheDefaults())).build());
         return managers.get(managers.size() - 1).getCache("users");
     }
 
@@ -125,7 +126,8 @@ class OwnersTest {
                 .put((byte) 1)
                 .putLong(generation.timestamp())
                 .putLong(generation.writerId());
-        assertArrayEquals(cachedNull.array(), client.atomic().get(address.name()).bytes());
+        assertArrayEquals(
+                cachedNull.array(), client.atomic().get(address.name()).bytes());
         assertNull(cacheOf("").get("k").get());
         assertNull(cacheOf("shop").get("k"));
     }

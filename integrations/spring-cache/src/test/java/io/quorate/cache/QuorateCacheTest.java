@@ -376,8 +376,8 @@ class QuorateCacheTest {
     void shouldForgetAFuturesMissWhenItsPutIsLongOverdue() {
         final AtomicLong clockNs = new AtomicLong();
         final OpenMisses misses = new OpenMisses(clockNs::get);
-        final OpenMisses.Reading later = new OpenMisses.Generation(new Version(2, 1), "");
-        misses.addForFuture("k", new OpenMisses.Generation(new Version(1, 1), ""), new OpenMisses.FutureCall(), null);
+        final OpenMisses.Reading later = new OpenMisses.Generation(new Version(2, 1), null);
+        misses.addForFuture("k", new OpenMisses.Generation(new Version(1, 1), null), new OpenMisses.FutureCall(), null);
         clockNs.set(TimeUnit.SECONDS.toNanos(11));
         misses.addForFuture("k", later, new OpenMisses.FutureCall(), null);
         assertEquals(later, misses.take("k"));

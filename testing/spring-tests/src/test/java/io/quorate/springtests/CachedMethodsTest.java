@@ -3,7 +3,6 @@ package io.quorate.springtests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
@@ -11,7 +10,6 @@ import io.quorate.cache.QuorateCacheAutoConfiguration;
 import io.quorate.cache.QuorateCacheConfiguration;
 import io.quorate.cache.QuorateCacheManager;
 import io.quorate.cache.QuorateCacheManagerBuilder;
-import io.quorate.error.QuorateException;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.inprocess.EmbeddedNode;
@@ -30,8 +28,6 @@ import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.transaction.support.TransactionSynchronizationUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -95,8 +91,6 @@ class CachedMethodsTest {
                         Map.of(
                                 "spring.cache.quorate.key-prefix",
                                 "shop:",
-                                "spring.cache.quorate.transaction-aware",
-                                "true",
                                 "spring.cache.quorate.caches.prices.local-size",
                                 "1MB",
                                 "spring.cache.quorate.caches.prices.max-staleness",
@@ -114,44 +108,6 @@ class CachedMethodsTest {
         context.close();
         client.close();
         cluster.close();
-    }
-
-    @Test
-    void shouldPutOnlyWhenTheTransactionCommits() {
-        inTransaction(() -> prices.put("rolled back"));
-        assertEquals("old", cache.get("k", String.class));
-        inTransaction(() -> {
-            prices.put("new");
-            TransactionSynchronizationUtils.triggerAfterCommit();
-        });
-        assertEquals("new", cache.get("k", String.class));
-    }
-
-    @Test
-    void shouldThrowAtTheCommitAndSkipLaterEvictsWhenTheClusterIsDown() {
-        try (EmbeddedCluster down = EmbeddedCluster.start(3);
-                QuorateClient ofDown = down.clientBuilder().connect()) {
-            final Cache failing = QuorateCacheManager.builder(ofDown, context)
-                    .transactionAware()
-                    .build()
-                    .getCache("other");
-            down.nodes().forEach(EmbeddedNode::crash);
-            inTransaction(() -> {
-                failing.evict("k");
-                cache.evict("k");
-                assertThrows(QuorateException.class, TransactionSynchronizationUtils::triggerAfterCommit);
-            });
-        }
-        assertEquals("old", cache.get("k", String.class));
-    }
-
-    private static void inTransaction(final Runnable work) {
-        TransactionSynchronizationManager.initSynchronization();
-        try {
-            work.run();
-        } finally {
-            TransactionSynchronizationManager.clearSynchronization();
-        }
     }
 
     @Test

@@ -1,0 +1,203 @@
+package io.quorate.cache;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one transaction does to one {@link Region}. Its puts wait for the commit, and only the transaction sees them meanwhile. Its evicts and
+ * clears happen at once, and again at its end, since others may have loaded the old data in between.
+ *
+ * <p>Without a commit, the keys of its puts are evicted: a method may have changed data that the rollback does not restore. A write that comes
+ * after the end, as that of a slow future does, is treated in the same way at once.
+ *
+ * <p>A <em>load</em> is a put that follows a miss. That may also be a {@code @CachePut} after a miss that had no put, so a load that cannot be
+ * stored at the commit evicts its key too.
+ */
+final class DeferredWrites implements WritePath {
+    /** A batch job may load a whole table in one transaction. */
+    static final long MAX_BYTES = 16 << 20;
+
+    /** Half, since the clocks of the nodes differ. */
+    static final long MAX_HOLD_NS = CacheWrites.MARK_TTL.toNanos() / 2;
+
+    private static final int BYTES_PER_PUT = 512;
+
+    /**
+     * The last write of a key.
+     *
+     * @param isWritten whether the transaction has put or evicted the key, apart from loads, so that its entry must not stay
+     */
+    private record Pending(
+            Object key, Entries.Address address, @Nullable Put put, boolean isWritten, long sinceNs) {
+        static Pending removal(final Object key, final Entries.Address address) {
+            return new Pending(key, address, null, true, 0);
+        }
+    }
+
+    private record Batch(boolean isCleared, List<Pending> writes) {}
+
+    private final Transaction transaction;
+    private final Direct direct;
+    private final LateFailures failures;
+    private final LongSupplier clockNs;
+
+    /** Keeps a late write behind those of the end. Readers do not take it. */
+    private final Lock sending = new ReentrantLock();
+
+    private final Map<String, Pending> pending = new LinkedHashMap<>();
+    private final Map<String, Pending> claims = new HashMap<>();
+    private boolean isCleared;
+    private long bytes;
+
+    DeferredWrites(
+            final Transaction transaction,
+            final Direct direct,
+            final LateFailures failures,
+            final LongSupplier clockNs) {
+        this.transaction = transaction;
+        this.direct = direct;
+        this.failures = failures;
+        this.clockNs = clockNs;
+    }
+
+    @Override
+    public synchronized boolean holds(final Entries.Address address) {
+        return isCleared || pending.containsKey(address.name());
+    }
+
+    @Override
+    public synchronized Entries.Found asSeen(final Entries.Address address, final Entries.Found found) {
+        final Pending own = pending.get(address.name());
+        final Put put = own == null ? null : own.put();
+        // Somebody else's evict or clear ends a loaded value for the transaction too.
+        if (put != null
+                && put.address().equals(address)
+                && (put.miss() == null || put.miss().isOfSameWritesAs(found))) {
+            return found.withValue(put.content().bytes());
+        }
+        return found.missIf(holds(address));
+    }
+
+    private synchronized boolean isWritten(final Entries.Address address) {
+        final Pending own = pending.get(address.name());
+        return own != null && own.isWritten();
+    }
+
+    /** Others could not wait for the commit instead: they may hold the locks that it needs. */
+    @Override
+    public boolean sharesLoads(final Entries.Address address) {
+        return transaction.isReadOnly() && !holds(address);
+    }
+
+    @Override
+    public void put(final Put put) {
+        hold(put);
+        if (put.miss() == null && transaction.isReactive()) {
+            // Spring looks a key up before anybody subscribes, so such a lookup cannot know its transaction.
+            direct.evict(put.key(), put.address());
+        }
+        sendIfEnded();
+    }
+
+    private synchronized void hold(final Put put) {
+        final boolean isWritten = put.miss() == null || isWritten(put.address());
+        final boolean fits = bytes + sizeOf(put) <= MAX_BYTES;
+        hold(new Pending(put.key(), put.address(), fits ? put : null, isWritten, clockNs.getAsLong()));
+    }
+
+    private synchronized void hold(final Pending write) {
+        final Pending before = pending.put(write.address().name(), write);
+        bytes += sizeOf(write.put()) - (before == null ? 0 : sizeOf(before.put()));
+    }
+
+    private static long sizeOf(final @Nullable Put put) {
+        return put == null ? 0 : (long) put.content().bytes().length + BYTES_PER_PUT;
+    }
+
+    @Override
+    public synchronized void noteClaim(final Object key, final Entries.Address address) {
+        claims.put(address.name(), Pending.removal(key, address));
+    }
+
+    @Override
+    public void evict(final Object key, final Entries.Address address) {
+        hold(Pending.removal(key, address));
+        direct.evict(key, address);
+        sendIfEnded();
+    }
+
+    @Override
+    public void clear() {
+        reset(true);
+        direct.clear();
+        sendIfEnded();
+    }
+
+    private synchronized void reset(final boolean cleared) {
+        isCleared = cleared;
+        pending.clear();
+        claims.clear();
+        bytes = 0;
+    }
+
+    /** After a rollback, also one to a savepoint, no value is known to be right. */
+    synchronized void dropValues() {
+        pending.replaceAll((name, write) -> Pending.removal(write.key(), write.address()));
+        pending.putAll(claims);
+        claims.clear();
+        bytes = 0;
+    }
+
+    /** Blocks. It throws no failure of a write, since the transaction has ended whatever its caller would conclude. */
+    void sendIfEnded() {
+        if (!transaction.hasEnded()) {
+            return;
+        }
+        sending.lock();
+        try {
+            final Batch batch = takeAll();
+            if (batch.isCleared()) {
+                failures.ofClear(direct::clear);
+            }
+            batch.writes().forEach(write -> send(write, batch.isCleared()));
+        } finally {
+            sending.unlock();
+        }
+    }
+
+    private synchronized Batch takeAll() {
+        if (!transaction.isCommitted()) {
+            pending.values().removeIf(write -> !write.isWritten());
+            dropValues();
+        }
+        final Batch batch = new Batch(isCleared, List.copyOf(pending.values()));
+        reset(false);
+        return batch;
+    }
+
+    private void send(final Pending write, final boolean followsClear) {
+        final Put put = write.put();
+        final Entries.Found miss = put == null ? null : put.miss();
+        if (put != null && miss == null) {
+            failures.ofPut(put, () -> direct.put(put));
+        } else if (put != null && miss != null && !followsClear && isStillRight(write, miss)) {
+            failures.ofPut(put, () -> direct.putUnlessWritten(put, miss));
+        } else if (write.isWritten() || !followsClear) {
+            failures.ofEvict(write.key(), () -> direct.evict(write.key(), write.address()));
+        }
+    }
+
+    /**
+     * A load after the transaction's own evict may still have come before the change of the data. And the mark of somebody else's evict
+     * expires, after which the key looks as if nobody had written it since its miss.
+     */
+    private boolean isStillRight(final Pending load, final Entries.Found miss) {
+        return !load.isWritten() && (miss.version() != null || clockNs.getAsLong() - load.sinceNs() < MAX_HOLD_NS);
+    }
+}

@@ -1,0 +1,79 @@
+package io.quorate.cache;
+
+import io.quorate.version.Version;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** How the writes of a call reach the cluster: {@linkplain Direct at once}, or {@linkplain DeferredWrites after its transaction}. */
+interface WritePath {
+    /**
+     * A value as it was at its put. The key and the value themselves are only for the error handler.
+     *
+     * @param miss what the get before it has found; null unless it ends a load
+     */
+    record Put(
+            Object key,
+            @Nullable Object value,
+            Entries.Address address,
+            Entries.Content content,
+            Entries.@Nullable Found miss,
+            Supplier<@Nullable Version> generation) {}
+
+    /** Whether the caller may have to see something else under a key than everybody does. */
+    boolean holds(Entries.Address address);
+
+    /** What the caller sees of a key, given what everybody sees. */
+    Entries.Found asSeen(Entries.Address address, Entries.Found found);
+
+    /** Whether the caller's load of a key would give the same as anybody's. */
+    boolean sharesLoads(Entries.Address address);
+
+    void put(Put put);
+
+    /** Tells of a value that {@code putIfAbsent} is about to store. That cannot wait, since its caller needs the answer. */
+    void noteClaim(Object key, Entries.Address address);
+
+    void evict(Object key, Entries.Address address);
+
+    void clear();
+
+    /** Outside a transaction. */
+    record Direct(EntryWriter writer, CacheCounts counts) implements WritePath {
+        @Override
+        public boolean holds(final Entries.Address address) {
+            return false;
+        }
+
+        @Override
+        public Entries.Found asSeen(final Entries.Address address, final Entries.Found found) {
+            return found;
+        }
+
+        @Override
+        public boolean sharesLoads(final Entries.Address address) {
+            return true;
+        }
+
+        @Override
+        public void put(final Put put) {
+            counts.countPut(writer.put(put.address(), put.generation(), put.content()));
+        }
+
+        void putUnlessWritten(final Put put, final Entries.Found miss) {
+            counts.countPut(writer.putUnlessWritten(put.address(), miss, put.content()));
+        }
+
+        @Override
+        public void noteClaim(final Object key, final Entries.Address address) {}
+
+        @Override
+        public void evict(final Object key, final Entries.Address address) {
+            writer.evict(address);
+        }
+
+        @Override
+        public void clear() {
+            writer.clear();
+        }
+    }
+}

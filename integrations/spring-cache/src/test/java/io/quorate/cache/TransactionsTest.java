@@ -1,0 +1,538 @@
+package io.quorate.cache;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.QuorateClient;
+import io.quorate.testkit.internal.Poll;
+import io.quorate.transport.inprocess.EmbeddedCluster;
+import io.quorate.transport.inprocess.FaultPlan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheConfig;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.CachingConfigurer;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.mock.env.MockEnvironment;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** The caches have their defaults. {@code other} is the same cache in another instance, which takes no part in transactions. */
+@Timeout(120)
+class TransactionsTest {
+    private final EmbeddedCluster cluster = EmbeddedCluster.start(3);
+    private final QuorateClient client =
+            cluster.clientBuilder().requestTimeout(Duration.ofMinutes(1)).connect();
+    private final List<String> handled = new CopyOnWriteArrayList<>();
+    private final AnnotationConfigApplicationContext context = start();
+    private final Prices prices = context.getBean(Prices.class);
+    private final Cache cache = context.getBean(CacheManager.class).getCache("prices");
+    private final Cache other = cacheWith("transaction-aware", "false");
+    private final TransactionTemplate transactions = new TransactionTemplate(new EmptyTransactions.OfThreads());
+
+    @EnableCaching
+    @ImportAutoConfiguration(QuorateCacheAutoConfiguration.class)
+    static class Application {}
+
+    /** Like Spring's default, it throws. */
+    record Handling(List<String> handled) implements CachingConfigurer {
+        @Override
+        public CacheErrorHandler errorHandler() {
+            return new SimpleCacheErrorHandler() {
+                @Override
+                public void handleCachePutError(
+                        final RuntimeException error, final Cache cache, final Object key, final Object value) {
+                    handled.add("put " + key);
+                    throw error;
+                }
+
+                @Override
+                public void handleCacheEvictError(final RuntimeException error, final Cache cache, final Object key) {
+                    handled.add("evict " + key);
+                    throw error;
+                }
+
+                @Override
+                public void handleCacheClearError(final RuntimeException error, final Cache cache) {
+                    handled.add("clear");
+                    throw error;
+                }
+            };
+        }
+    }
+
+    @CacheConfig(cacheNames = "prices")
+    static class Prices {
+        @Cacheable(key = "'k'")
+        public String get(final Supplier<String> query) {
+            return query.get();
+        }
+
+        @Cacheable(key = "'k'", sync = true)
+        public String sync(final Supplier<String> query) {
+            return query.get();
+        }
+
+        @CachePut(key = "'k'")
+        public String put(final String value) {
+            return value;
+        }
+
+        @Cacheable(key = "'k'")
+        public CompletableFuture<String> getFuture(final CompletableFuture<String> query) {
+            return query;
+        }
+
+        @Cacheable(key = "'k'", sync = true)
+        public CompletableFuture<String> syncFuture(final CompletableFuture<String> query) {
+            return query;
+        }
+
+        @CachePut(key = "'k'")
+        public CompletableFuture<String> putFuture(final CompletableFuture<String> work) {
+            return work;
+        }
+
+        @Cacheable(key = "'k'")
+        public Mono<String> getMono(final Mono<String> query) {
+            return query;
+        }
+
+        @CachePut(key = "'k'")
+        public Mono<String> putMono(final Mono<String> work) {
+            return work;
+        }
+
+        @CachePut(key = "'k'")
+        public Flux<String> putFlux(final Flux<String> work) {
+            return work;
+        }
+
+        @CacheEvict(key = "'k'")
+        public Mono<String> evictMono(final Mono<String> work) {
+            return work;
+        }
+    }
+
+    private AnnotationConfigApplicationContext start() {
+        final AnnotationConfigApplicationContext application = new AnnotationConfigApplicationContext();
+        application.getBeanFactory().registerSingleton("client", client);
+        application.getBeanFactory().registerSingleton("handling", new Handling(handled));
+        application.register(Application.class, Prices.class);
+        application.refresh();
+        return application;
+    }
+
+    private Cache cacheWith(final String property, final String value) {
+        final GenericApplicationContext plain = new GenericApplicationContext();
+        plain.setEnvironment(new MockEnvironment().withProperty("spring.cache.quorate." + property, value));
+        return new QuorateCacheManager(client, plain).getCache("prices");
+    }
+
+    @AfterEach
+    void close() {
+        context.close();
+        client.close();
+        cluster.close();
+    }
+
+    private void inTransaction(final boolean commits, final Runnable work) {
+        transactions.executeWithoutResult(status -> {
+            work.run();
+            if (!commits) {
+                status.setRollbackOnly();
+            }
+        });
+    }
+
+    private void with(final int propagation, final Consumer<TransactionStatus> work) {
+        final TransactionTemplate inner = new TransactionTemplate(transactions.getTransactionManager());
+        inner.setPropagationBehavior(propagation);
+        inner.executeWithoutResult(work);
+    }
+
+    private String shared() {
+        return other.get("k", String.class);
+    }
+
+    private static Mono<String> onLoop(final String value) {
+        return Mono.just(value).publishOn(Schedulers.single());
+    }
+
+    private String call(final String method, final String value) {
+        return switch (method) {
+            case "get" -> prices.get(() -> value);
+            case "sync" -> prices.sync(() -> value);
+            case "put" -> prices.put(value);
+            case "getFuture" -> prices.getFuture(onLoop(value).toFuture()).join();
+            case "syncFuture" -> prices.syncFuture(onLoop(value).toFuture()).join();
+            case "putFuture" -> prices.putFuture(onLoop(value).toFuture()).join();
+            case "getMono" -> prices.getMono(onLoop(value)).block();
+            case "putMono" -> prices.putMono(onLoop(value)).block();
+            default -> throw new IllegalArgumentException(method);
+        };
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"get", "sync", "put", "getFuture", "syncFuture", "putFuture", "getMono", "putMono"})
+    void shouldShowAValueOnlyToItsTransactionWhenThatHasNotCommitted(final String method) {
+        for (final boolean commits : List.of(false, true)) {
+            inTransaction(commits, () -> {
+                assertEquals("new", call(method, "new"));
+                assertNull(shared());
+                List.of("get", "sync", "getFuture", "syncFuture", "getMono")
+                        .forEach(read -> assertEquals("new", call(read, "not cached"), read));
+            });
+            assertEquals(commits ? "new" : null, shared());
+        }
+    }
+
+    @Test
+    void shouldKeepTheOldValueForOthersWhenAPutWaits() {
+        final Cache local = cacheWith("caches.prices.local-size", "1MB");
+        local.put("k", "old");
+        Poll.until("a copy is kept", () -> local.retrieve("k").isDone());
+        inTransaction(true, () -> {
+            local.put("k", "new");
+            assertEquals("old", shared());
+            assertEquals("new", local.get("k", String.class));
+            assertEquals("new", local.get("k", () -> "loaded"));
+        });
+        assertEquals("new", shared());
+    }
+
+    @Test
+    void shouldRemoveTheOldValueWhenAPutIsRolledBackButItsChangeIsNot() {
+        other.put("k", "old");
+        inTransaction(false, () -> prices.put("saved in another transaction"));
+        assertNull(shared());
+    }
+
+    @Test
+    void shouldStoreTheValueOfThePutWhenTheCallerChangesItBeforeTheCommit() {
+        final List<String> value = new ArrayList<>(List.of("a"));
+        inTransaction(true, () -> {
+            cache.put("k", value);
+            value.clear();
+        });
+        assertEquals(List.of("a"), other.get("k").get());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, get", "true, get", "false, sync", "true, sync", "false, getFuture", "true, syncFuture"})
+    void shouldRemoveAtOnceAndAgainWhenOthersLoadBeforeTheCommit(final boolean clears, final String read) {
+        other.put("k", "old");
+        inTransaction(true, () -> {
+            if (clears) {
+                cache.clear();
+            } else {
+                cache.evict("k");
+            }
+            assertNull(shared());
+            other.put("k", "old");
+            assertEquals("own", call(read, "own"));
+        });
+        assertNull(shared());
+    }
+
+    @Test
+    void shouldKeepTheOrderWhenATransactionWritesSeveralTimes() {
+        inTransaction(true, () -> {
+            cache.put("cleared", "v");
+            cache.clear();
+            cache.evict("k");
+            cache.put("k", "refilled");
+            cache.put("evicted", "v");
+            cache.evict("evicted");
+        });
+        assertEquals("refilled", shared());
+        assertNull(other.get("cleared"));
+        assertNull(other.get("evicted"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, get", "true, get", "false, sync", "true, sync"})
+    void shouldDropALoadWhenSomebodyRemovesItsKeyBeforeTheCommit(final boolean clears, final String read) {
+        for (final boolean readsAgain : List.of(false, true)) {
+            inTransaction(true, () -> {
+                call(read, "old");
+                if (clears) {
+                    other.clear();
+                } else {
+                    other.evict("k");
+                }
+                if (readsAgain) {
+                    assertEquals("new", call(read, "new"));
+                }
+            });
+            assertEquals(readsAgain ? "new" : null, shared());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"same, same", "different,"})
+    void shouldKeepARivalsLoadOnlyWhenItIsTheSame(final String ofRival, final String expected) {
+        inTransaction(true, () -> {
+            prices.get(() -> "same");
+            other.put("k", ofRival);
+        });
+        assertEquals(expected, shared());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldServeNoOlderValueWhenAPutFollowsAMissThatHadNone(final boolean hasSavepoint) {
+        assertNull(cache.get("k"));
+        other.put("k", "old");
+        inTransaction(true, () -> {
+            prices.put("new");
+            assertNull(cache.get("k"));
+            if (hasSavepoint) {
+                with(TransactionDefinition.PROPAGATION_NESTED, TransactionStatus::setRollbackOnly);
+            }
+        });
+        assertNull(shared());
+    }
+
+    @Test
+    void shouldDropALoadWhenTheMarkOfAnEvictMayHaveExpired() {
+        final PendingRemovals removals = new PendingRemovals(Runnable::run, System::nanoTime);
+        final Entries entries = new Entries(
+                client,
+                new CacheWrites(client.atomic()),
+                removals,
+                "",
+                "prices",
+                "",
+                QuorateCacheConfiguration.defaultCacheConfig());
+        final WritePath.Direct direct = new WritePath.Direct(
+                new EntryWriter(entries, removals, new CacheThreads(client, null)), new CacheCounts());
+        final Entries.Address address = entries.addressOf("k");
+        final Entries.Content content = new Entries.Content(new byte[0], Duration.ofHours(1));
+        for (final long heldNs : List.of(DeferredWrites.MAX_HOLD_NS, DeferredWrites.MAX_HOLD_NS - 1)) {
+            final AtomicLong clockNs = new AtomicLong();
+            final Transaction transaction = new Transaction(false, false);
+            transaction
+                    .writesOf(
+                            this,
+                            same -> new DeferredWrites(
+                                    same, direct, new LateFailures(cache, SimpleCacheErrorHandler::new), clockNs::get))
+                    .put(new WritePath.Put("k", null, address, content, entries.get(address), entries::generation));
+            clockNs.set(heldNs);
+            transaction.end(true);
+            assertEquals(heldNs < DeferredWrites.MAX_HOLD_NS, other.get("k") != null);
+        }
+    }
+
+    @Test
+    void shouldEvictInsteadWhenATransactionHoldsTooMuch() {
+        final byte[] large = new byte[1 << 19];
+        other.put("k", large);
+        inTransaction(true, () -> {
+            IntStream.range(0, (int) (DeferredWrites.MAX_BYTES / large.length)).forEach(i -> cache.put(i, large));
+            cache.put("k", large);
+            assertNull(cache.get("k"));
+        });
+        assertNull(other.get("k"));
+    }
+
+    @Test
+    void shouldNotShareALoadWhenItsTransactionMayHaveWritten() {
+        inTransaction(
+                false,
+                () -> prices.sync(() -> {
+                    assertEquals(
+                            "committed",
+                            CompletableFuture.supplyAsync(
+                                            () -> prices.sync(() -> "committed"), task -> new Thread(task).start())
+                                    .join());
+                    return "uncommitted";
+                }));
+        assertEquals("committed", shared());
+    }
+
+    @Test
+    void shouldShareALoadWhenItsTransactionIsReadOnly() {
+        final CompletableFuture<String> waiter = new CompletableFuture<>();
+        final Thread thread = new Thread(() -> waiter.complete(prices.sync(() -> "second load")));
+        transactions.setReadOnly(true);
+        inTransaction(true, () -> {
+            prices.sync(() -> {
+                thread.start();
+                Poll.until("it waits for the load", () -> List.of(thread.getStackTrace()).stream()
+                        .anyMatch(frame -> frame.getMethodName().equals("after")));
+                return "first load";
+            });
+            assertEquals("first load", waiter.join());
+            assertNull(shared());
+        });
+        assertEquals("first load", shared());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFollowTheTransactionWhenAFutureEndsAfterIt(final boolean commits) {
+        final CompletableFuture<String> work = new CompletableFuture<>();
+        other.put("k", "old");
+        inTransaction(commits, () -> prices.putFuture(work).isDone());
+
+        inTransaction(!commits, () -> work.complete("new"));
+
+        assertEquals(commits ? "new" : null, shared());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldStoreAtOnceButUndoWhenPutIfAbsentIsRolledBack(final boolean commits) {
+        inTransaction(commits, () -> {
+            assertNull(cache.putIfAbsent("k", "first"));
+            assertEquals("first", other.putIfAbsent("k", "second").get());
+            cache.put("own", "put");
+            assertEquals("put", cache.putIfAbsent("own", "second").get());
+        });
+        assertEquals(commits ? "first" : null, shared());
+    }
+
+    @Test
+    void shouldFollowTheInnerScopeWhenTransactionsNest() {
+        inTransaction(true, () -> {
+            cache.put("k", "outer");
+            with(TransactionDefinition.PROPAGATION_REQUIRES_NEW, inner -> {
+                assertNull(cache.get("k"));
+                cache.put("new", "inner");
+            });
+            assertEquals("inner", other.get("new", String.class));
+            with(TransactionDefinition.PROPAGATION_NOT_SUPPORTED, none -> {
+                cache.put("none", "at once");
+                assertEquals("at once", other.get("none", String.class));
+            });
+            assertEquals("outer", cache.get("k", String.class));
+            with(TransactionDefinition.PROPAGATION_NESTED, nested -> {
+                cache.put("k", "behind a savepoint");
+                nested.setRollbackOnly();
+            });
+            assertNull(cache.get("k"));
+        });
+        assertNull(shared());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheLastPutWhenItComesFromACallbackOfTheCommit(final boolean hasPutBefore) {
+        inTransaction(true, () -> {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    assertEquals(hasPutBefore ? "first" : null, shared());
+                    prices.put("last");
+                }
+            });
+            if (hasPutBefore) {
+                prices.put("first");
+            }
+        });
+        assertEquals("last", shared());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, getMono", "true, getMono", "false, putMono", "true, putMono", "false, putFlux", "true, putFlux"
+    })
+    void shouldPutAfterTheCommitWhenTheTransactionIsReactive(final boolean commits, final String method) {
+        final Mono<String> call =
+                switch (method) {
+                    case "getMono" -> prices.getMono(onLoop("new"));
+                    case "putMono" -> prices.putMono(onLoop("new"));
+                    default -> prices.putFlux(onLoop("new").flux()).last();
+                };
+        inReactiveTransaction(commits, call, () -> assertNull(shared()));
+        assertEquals(commits, other.get("k") != null);
+    }
+
+    @Test
+    void shouldEvictTwiceWhenTheTransactionIsReactive() {
+        for (final Mono<String> call : List.of(prices.evictMono(onLoop("done")), prices.putMono(onLoop("new")))) {
+            other.put("k", "old");
+            inReactiveTransaction(false, call, () -> {
+                assertNull(shared());
+                other.put("k", "old");
+            });
+            assertNull(shared());
+        }
+    }
+
+    private static void inReactiveTransaction(final boolean commits, final Mono<?> call, final Runnable beforeEnd) {
+        TransactionalOperator.create(new EmptyTransactions.Reactive())
+                .execute(status -> call.publishOn(Schedulers.boundedElastic()).doOnSuccess(result -> {
+                    beforeEnd.run();
+                    if (!commits) {
+                        status.setRollbackOnly();
+                    }
+                }))
+                .blockLast();
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldTellTheHandlerAndSkipNothingWhenWritesFailAfterTheCommit() {
+        try (QuorateClient impatient = cluster.clientBuilder().connect();
+                QuorateClient elsewhere = QuorateClient.connect("quorate+embedded://?timeout=60s")) {
+            final CacheManager failing = new QuorateCacheManager(impatient, context);
+            final Cache healthy = new QuorateCacheManager(elsewhere, context).getCache("prices");
+            other.put("put", "old");
+
+            final String log = Warnings.of(() -> inTransaction(true, () -> {
+                failing.getCache("all").clear();
+                failing.getCache("prices").evict("k");
+                failing.getCache("prices").put("put", "a secret");
+                healthy.put("k", "new");
+                other.put("k", "old");
+                cluster.nodes().forEach(node -> node.faults().requests(FaultPlan.NONE.withDrop(1)));
+            }));
+            cluster.nodes().forEach(node -> node.faults().clear());
+
+            assertEquals(List.of("clear", "evict k", "put put"), handled);
+            assertTrue(log.contains("after its transaction") && !log.contains("a secret"), log);
+            assertEquals("new", healthy.get("k", String.class));
+            Poll.until("the entries are removed", () -> shared() == null && other.get("put") == null);
+        }
+    }
+
+    @Test
+    void shouldThrowAtThePutWhenTheValueCannotBeStored() {
+        other.put("k", "old");
+        inTransaction(true, () -> assertThrows(IllegalArgumentException.class, () -> cache.put("k", new Object())));
+        assertNull(shared());
+    }
+}
