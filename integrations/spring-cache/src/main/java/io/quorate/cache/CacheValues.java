@@ -1,9 +1,10 @@
 package io.quorate.cache;
 
+import io.quorate.error.RedactedException;
+import io.quorate.serializer.SerializerErrors;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
-import org.springframework.core.NestedExceptionUtils;
 
 /** Turns the values of one cache into what is stored, and back. A cached null is {@link NullValue}. */
 final class CacheValues {
@@ -39,10 +40,10 @@ final class CacheValues {
         } catch (final IOException | RuntimeException | StackOverflowError e) {
             throw new IllegalArgumentException(
                     "the cache " + name + " cannot store a " + value.getClass().getName() + " ("
-                            + NestedExceptionUtils.getMostSpecificCause(e)
+                            + SerializerErrors.describe(e)
                             + "): make it Serializable, or declare a serializer for it as the bean "
                             + QuorateCacheManager.SERIALIZER_BEAN,
-                    e);
+                    RedactedException.of(e));
         }
     }
 
@@ -57,7 +58,7 @@ final class CacheValues {
         } catch (final IOException | ClassNotFoundException | RuntimeException | LinkageError | StackOverflowError e) {
             unreadable.log(
                     "an entry of the cache " + name + " cannot be read, and counts as a miss",
-                    NestedExceptionUtils.getMostSpecificCause(e).toString());
+                    SerializerErrors.describe(e));
             return null;
         }
     }

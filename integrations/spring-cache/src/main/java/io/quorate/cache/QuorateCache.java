@@ -59,6 +59,18 @@ final class QuorateCache extends AbstractValueAdaptingCache {
         return region().get(key);
     }
 
+    /** Spring's own error for another type would show the value. */
+    @Override
+    @SuppressWarnings("unchecked") // checked, unless the caller gives no type
+    public <T> @Nullable T get(final Object key, final @Nullable Class<T> type) {
+        final Object value = fromStoreValue(lookup(key));
+        if (value != null && type != null && !type.isInstance(value)) {
+            throw new IllegalStateException("the cache " + name + " holds a "
+                    + value.getClass().getName() + " under this key, which is no " + type.getName());
+        }
+        return (T) value;
+    }
+
     @Override
     public CompletableFuture<?> retrieve(final Object key) {
         return region().getLater(key).thenApply(value -> toValueWrapper(value.orElse(null)));
