@@ -32,6 +32,11 @@ public interface Observed {
     /** {@return the measured time so far, in seconds} */
     double seconds();
 
+    /** {@return a small copy, which does not keep the recorder of a finished load alive} */
+    default Observed finished() {
+        return new FinishedLoad(this);
+    }
+
     /**
      * Returns a view of a recorder's finished intervals.
      *

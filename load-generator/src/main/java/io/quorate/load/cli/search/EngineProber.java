@@ -187,7 +187,7 @@ final class EngineProber implements Prober {
             final ClientShares shares = ClientShares.of(plan, engine.succeededByClient(), conflicts.count());
             onRemarks.accept(ofLoad.finish(summary, recorder, warmth.end(warmed, result.measuredNs()), shares));
             return new ProbeResult(
-                    Observed.of(recorder, summary.seconds()),
+                    Observed.of(recorder, summary.seconds()).finished(),
                     invalid(summary.verdict()),
                     doubt(summary.verdict()),
                     session.isStopped(),
