@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,10 @@ final class AccessRules {
     private static final String PREFIX = "prefix=";
     private static final String TOKEN = "token=";
     private static final int HASH_BYTES = 32;
+    /** A principal takes about 400 bytes of a node's heap, but a line of the file as little as 7. */
+    private static final int MAX_RULES = 50_000;
+    /** One more than a rule can have, which is enough to refuse it. */
+    private static final int MAX_WORDS = 5;
     /** What a script gets that hashes an unset variable. */
     private static final List<String> OF_NOTHING =
             List.of(HexFormat.of().formatHex(sha256("")), HexFormat.of().formatHex(sha256("\n")));
@@ -46,14 +51,14 @@ final class AccessRules {
         final AccessRules rules = new AccessRules();
         final Set<String> hashes = new HashSet<>();
         int number = 0;
-        for (final String line : text.split("\n", -1)) {
+        for (final Iterator<String> lines = text.lines().iterator(); lines.hasNext(); ) {
             number++;
-            final String rule = line.strip();
+            final String rule = lines.next().strip();
             if (rule.isEmpty() || rule.startsWith("#")) {
                 continue;
             }
             try {
-                rules.add(rule.split("\\s+", -1), hashes);
+                rules.add(rule.split("\\s+", MAX_WORDS), hashes);
             } catch (final IllegalArgumentException e) {
                 throw new IllegalArgumentException("line " + number + ": " + e.getMessage(), e);
             }
@@ -62,6 +67,10 @@ final class AccessRules {
     }
 
     private void add(final String[] words, final Set<String> hashes) {
+        if (certificates.size() + tokens.size() == MAX_RULES) {
+            throw new IllegalArgumentException("a file may have at most " + MAX_RULES
+                    + " rules: let the instances of an application share one principal");
+        }
         if (words.length < 2) {
             throw new IllegalArgumentException("write a principal and its role, for example: app.example read");
         }
