@@ -24,6 +24,8 @@ public final class NearNames {
     public static List<String> to(final String word, final Collection<String> names) {
         final int limit = Math.max(ALWAYS_NEAR, word.length() / CHARS_PER_MISTAKE);
         return names.stream()
+                // The distance is at least the difference of the lengths, so a long word costs no comparison.
+                .filter(name -> word.length() - name.length() <= limit)
                 .filter(name ->
                         distance(word, name) <= limit || (word.length() >= MIN_PREFIX_LENGTH && name.startsWith(word)))
                 .sorted(Comparator.<String>comparingInt(name -> distance(word, name))

@@ -2,8 +2,10 @@ package io.quorate.url.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,5 +23,11 @@ class NearNamesTest {
         final List<String> names = List.of("rates", "duration", "ramp", "rate", "raze", "seed");
         assertEquals(List.of("rate", "rates", "raze"), NearNames.to("rate", names));
         assertEquals(List.of(), NearNames.to("compressible", names));
+    }
+
+    @Test
+    @Timeout(60)
+    void shouldCompareNothingWhenAWordIsFarLongerThanEveryName() {
+        assertEquals(List.of(), NearNames.to("x".repeat(1 << 20), Collections.nCopies(100_000, "duration")));
     }
 }

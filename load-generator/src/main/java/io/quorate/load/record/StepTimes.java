@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.AtomicHistogram;
 import org.HdrHistogram.Histogram;
+import org.HdrHistogram.PackedConcurrentHistogram;
 
 /**
  * Counts and response times for each step of a load. An operation belongs to the step in which it was due, since a backlog delays its end.
  *
- * <p><b>Threads.</b> Any number record; read it after the load. <b>Units.</b> Nanoseconds since the end of the warm-up. <b>Allocation.</b> None after creation.
+ * <p><b>Threads.</b> Any number record; read it after the load. <b>Units.</b> Nanoseconds since the end of the warm-up. <b>Allocation.</b> None after creation, up to 1,000 steps.
  */
 public final class StepTimes {
 
@@ -20,6 +21,9 @@ public final class StepTimes {
     /** A histogram takes 250 KB, so a load with more steps gets one digit less. */
     private static final int MAX_EXACT_STEPS = 32;
 
+    /** Even then it takes 30 KB. A load with more steps, such as a recorded curve, has few times in each, so it gets histograms that grow as needed. */
+    private static final int MAX_FIXED_STEPS = 1_000;
+
     /** What came of one step. */
     public static final class Step {
         private final Histogram response;
@@ -27,8 +31,11 @@ public final class StepTimes {
         private final LongAdder succeeded = new LongAdder();
         private final LongAdder succeededWithin = new LongAdder();
 
-        private Step(final int digits) {
-            response = new AtomicHistogram(RESOLUTION_NS, Histograms.HIGHEST_NS, digits);
+        private Step(final int count) {
+            final int digits = count <= MAX_EXACT_STEPS ? DIGITS : DIGITS - 1;
+            response = count <= MAX_FIXED_STEPS
+                    ? new AtomicHistogram(RESOLUTION_NS, Histograms.HIGHEST_NS, digits)
+                    : new PackedConcurrentHistogram(RESOLUTION_NS, Histograms.HIGHEST_NS, digits);
         }
 
         /** {@return the times of the operations that succeeded or did not end, as in the summary} */
@@ -59,7 +66,7 @@ public final class StepTimes {
     public StepTimes(final List<Long> startsNs) {
         this.startsNs = startsNs.stream().mapToLong(Long::longValue).toArray();
         this.steps = new Step[startsNs.size()];
-        Arrays.setAll(steps, i -> new Step(steps.length <= MAX_EXACT_STEPS ? DIGITS : DIGITS - 1));
+        Arrays.setAll(steps, i -> new Step(steps.length));
     }
 
     /** Takes a measured operation. */

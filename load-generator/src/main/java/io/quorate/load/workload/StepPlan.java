@@ -7,14 +7,34 @@ import java.util.List;
  * When each step of {@code --steps} begins and ends, which depends on the length of the run.
  *
  * <p><b>Threads.</b> Immutable. <b>Units.</b> Nanoseconds from the start of the load, warm-up included.
- *
- * @param steps as the user gave them; empty for a load without steps
- * @param firstNs when the first begins, which is after the ramp
  */
-public record StepPlan(List<RateProfile.Step> steps, long firstNs) {
+public final class StepPlan {
 
     /** A load at one rate. */
     public static final StepPlan NONE = new StepPlan(List.of(), 0);
+
+    private final List<RateProfile.Step> steps;
+    private final long[] startsNs;
+
+    /**
+     * Plans the steps.
+     *
+     * @param steps as the user gave them; empty for a load without steps
+     * @param firstNs when the first begins, which is after the ramp
+     */
+    public StepPlan(final List<RateProfile.Step> steps, final long firstNs) {
+        this.steps = List.copyOf(steps);
+        this.startsNs = new long[steps.size() + 1];
+        startsNs[0] = firstNs;
+        for (int i = 0; i < steps.size(); i++) {
+            startsNs[i + 1] = startsNs[i] + Math.min(this.steps.get(i).durationNs(), Long.MAX_VALUE - startsNs[i]);
+        }
+    }
+
+    /** {@return the steps as the user gave them} */
+    public List<RateProfile.Step> steps() {
+        return steps;
+    }
 
     /**
      * The part of a step that lies within a time.
@@ -25,11 +45,7 @@ public record StepPlan(List<RateProfile.Step> steps, long firstNs) {
 
     /** {@return when a step begins, counted from 0; after the last, when that ends} */
     public long startNs(final int index) {
-        long ns = firstNs;
-        for (final RateProfile.Step step : steps.subList(0, index)) {
-            ns += Math.min(step.durationNs(), Long.MAX_VALUE - ns);
-        }
-        return ns;
+        return startsNs[index];
     }
 
     /**

@@ -22,7 +22,7 @@ final class YcsbProperties {
     private static final Pattern NUMBER =
             Pattern.compile("\\+?([0-9]{1,18}(\\.[0-9]{0,30})?|\\.[0-9]{1,30})([eE]-?[0-9]{1,2})?");
     private static final Pattern WHOLE = Pattern.compile("\\+?[0-9]{1,18}");
-    private static final Pattern CONTINUED = Pattern.compile("(?s)(?!\\s*[#!]).*(?<!\\\\)(\\\\\\\\)*\\\\");
+    private static final Pattern COMMENT = Pattern.compile("\\s*+[#!]");
 
     private record Value(String text, long line) {}
 
@@ -36,8 +36,11 @@ final class YcsbProperties {
             final StringBuilder text = new StringBuilder();
             for (String line = lines.next(); line != null; line = lines.next()) {
                 // Text from web pages has blanks that the JDK does not know, and joined files have marks within them.
-                text.append(line.replaceAll("[\\p{Z}\\x{feff}\\x1a]", " "));
-                if (line.endsWith("\\") && CONTINUED.matcher(text).matches()) {
+                final String plain = line.replaceAll("[\\p{Z}\\x{feff}\\x1a]", " ");
+                final boolean isComment =
+                        text.isEmpty() && COMMENT.matcher(plain).lookingAt();
+                text.append(plain);
+                if (!isComment && isContinued(plain)) {
                     text.append('\n');
                 } else {
                     all.add(text.toString(), lines.number());
@@ -47,6 +50,15 @@ final class YcsbProperties {
             all.add(text.toString(), lines.number());
         }
         return all;
+    }
+
+    /** Two backslashes stand for one. */
+    private static boolean isContinued(final String line) {
+        int start = line.length();
+        while (start > 0 && line.charAt(start - 1) == '\\') {
+            start--;
+        }
+        return (line.length() - start) % 2 == 1;
     }
 
     private void add(final String text, final long line) throws IOException {

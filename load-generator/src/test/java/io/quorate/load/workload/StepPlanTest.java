@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.record.StepTimes;
 import io.quorate.load.report.StepTable;
+import io.quorate.target.Outcome;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -64,5 +68,26 @@ class StepPlanTest {
         assertEquals(
                 List.of(new StepPlan.Part(2, 5 * S, 12 * S, 30, 100), new StepPlan.Part(3, 12 * S, 17 * S, 100, 150)),
                 plan("7:2s,0-100:10s,100-200:10s,500", 0).between(5 * S, 17 * S));
+    }
+
+    @Test
+    @Timeout(60)
+    void shouldTakeLinearTimeWhenThereAreAMillionSteps() {
+        final int count = 1_000_000;
+        final StepPlan plan = new StepPlan(Collections.nCopies(count, new RateProfile.Step(1, 1, S)), 0);
+
+        assertEquals(count, plan.between(0, count * S).size());
+        assertEquals(count, plan.endedAt(count * S));
+    }
+
+    @Test
+    void shouldTakeLittleMemoryForEachStepWhenThereAreMany() {
+        final StepTimes times =
+                new StepTimes(LongStream.range(0, 2_000).map(i -> i * S).boxed().toList());
+
+        times.record(5 * S, Outcome.OK, 3_000_000);
+
+        assertEquals(3e6, times.step(5).response().getMaxValue(), 3e4);
+        assertTrue(times.step(5).response().getEstimatedFootprintInBytes() < 2_000);
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class YcsbWorkloadTest {
@@ -53,5 +54,15 @@ class YcsbWorkloadTest {
         assertEquals("get=40,put=40,delete=20", read(text + "seekproportion=0").option("mix"));
         final YcsbWorkload other = read(text + "seekproportion=0.1");
         assertThrows(IllegalArgumentException.class, () -> other.option("mix"));
+    }
+
+    @Test
+    @Timeout(60)
+    void shouldTakeLinearTimeWhenLinesAreContinued() throws IOException {
+        final String continued = "table=" + "a\\\n".repeat(300_000) + "\n";
+        final String escaped = "fieldnameprefix=" + "\\".repeat(60_000) + "\n";
+
+        assertEquals(
+                "12", read(continued + escaped + "# no\\\nrecordcount=1\\\n  2").option("keys"));
     }
 }

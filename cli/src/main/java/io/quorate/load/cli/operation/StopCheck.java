@@ -4,6 +4,7 @@ import io.quorate.QuorateClient;
 import io.quorate.call.internal.ClientAccess;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.internal.ring.RingManager;
+import io.quorate.load.cli.option.ClockCheck;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.ring.NodeSpace;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class StopCheck {
     private final MemberView view;
     private final RingSnapshot ring;
+    private final ClockCheck clocks;
     private final List<NodeStatus> members;
     private final List<Limits> knownLimits;
     private final boolean hasLimiters;
@@ -31,12 +33,16 @@ final class StopCheck {
     StopCheck(final MemberView view, final RingSnapshot ring, final boolean hasLimiters) {
         this.view = view;
         this.ring = ring;
+        this.clocks = view.clocks();
         this.hasLimiters = hasLimiters;
         this.members = view.nodes().stream()
                 .filter(node -> ring.indexOf(node.name()) >= 0)
                 .toList();
-        this.knownLimits =
-                members.stream().map(view::limitsOf).filter(Objects::nonNull).toList();
+        this.knownLimits = members.stream()
+                .map(view::limitsOf)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
     }
 
     static StopVerdict verdictOf(final QuorateClient client, final MemberView view) {
@@ -84,7 +90,7 @@ final class StopCheck {
         if (view.knownFaultsOf(node).isDamaged()) {
             return "is damaged";
         }
-        if (view.clocks().problemOf(node) != null) {
+        if (clocks.problemOf(node) != null) {
             return "refuses writes because of a clock";
         }
         final NodeSpace space = view.spaceOf(node);

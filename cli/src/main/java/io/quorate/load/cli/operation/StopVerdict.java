@@ -21,11 +21,11 @@ record StopVerdict(List<String> stoppable, @Nullable String reason, List<String>
 
     /** {@code faults} has the members that a quorum cannot count on, each with words that follow its name. */
     static StopVerdict of(final RingSnapshot ring, final Map<String, String> faults) {
-        final FailureTolerance tolerance = new FailureTolerance(ring, List.copyOf(faults.keySet()));
+        final Set<String> needed = new FailureTolerance(ring, List.copyOf(faults.keySet())).neededMembers();
         final List<String> members =
                 ring.nodes().stream().map(NodeDescriptor::name).sorted().toList();
         final List<String> stoppable =
-                members.stream().filter(tolerance::survivesWithout).toList();
+                members.stream().filter(name -> !needed.contains(name)).toList();
         if (stoppable.equals(members)) {
             return new StopVerdict(stoppable, null, List.of());
         }

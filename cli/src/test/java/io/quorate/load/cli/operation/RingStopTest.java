@@ -136,4 +136,13 @@ final class RingStopTest {
                     StopVerdict.of(ring, Map.of()).text());
         }
     }
+
+    @Test
+    @Timeout(60)
+    void shouldTakeLinearTimeWhenARingHasManyMembers() {
+        final RingSnapshot ring = ringOf(10_000, 3);
+
+        assertTrue(StopVerdict.of(ring, Map.of()).allowsAny());
+        assertTrue(StopVerdict.of(ring, Map.of("n:1", "is absent")).stoppable().contains("n:1"));
+    }
 }

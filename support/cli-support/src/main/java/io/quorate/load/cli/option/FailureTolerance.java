@@ -7,8 +7,10 @@ import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -86,17 +88,20 @@ public final class FailureTolerance {
                 .toList();
     }
 
-    /** {@return whether each key of this member has a majority among its other replicas that are not absent} */
-    public boolean survivesWithout(final String member) {
-        return IntStream.range(0, ring.tokenCount()).allMatch(slot -> {
+    /** {@return the members that have a key without a majority among its other replicas that are not absent} */
+    public Set<String> neededMembers() {
+        final Set<String> unusable = Set.copyOf(absent);
+        final Set<String> needed = new HashSet<>();
+        for (int slot = 0; slot < ring.tokenCount(); slot++) {
             final List<String> names =
                     replicasOf(slot).map(NodeDescriptor::name).toList();
-            return !names.contains(member)
-                    || names.stream()
-                                    .filter(name -> !name.equals(member) && !absent.contains(name))
-                                    .count()
-                            >= majority;
-        });
+            final long usable =
+                    names.stream().filter(name -> !unusable.contains(name)).count();
+            names.stream()
+                    .filter(name -> usable - (unusable.contains(name) ? 0 : 1) < majority)
+                    .forEach(needed::add);
+        }
+        return needed;
     }
 
     /** {@return whether any member has a zone} */
