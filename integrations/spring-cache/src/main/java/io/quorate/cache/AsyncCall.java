@@ -1,9 +1,12 @@
 package io.quorate.cache;
 
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,8 @@ final class AsyncCall {
 
     private final CacheThreads threads;
     private final Map<String, OpenMisses.FutureMiss> misses = new ConcurrentHashMap<>();
+    private final Queue<Consumer<Transaction>> earlyRemovals = new ConcurrentLinkedQueue<>();
+    private volatile boolean isSubscribed;
     private volatile CompletableFuture<?> lastMove = NO_MOVE;
     private volatile Runnable callerCheck = () -> {};
     private volatile @Nullable Transaction transaction = Transaction.ofThisThread();
@@ -40,9 +45,24 @@ final class AsyncCall {
         return transaction;
     }
 
-    void joinTransaction(final @Nullable Transaction ofSubscriber) {
+    void joinTransaction(final @Nullable Transaction ofCaller) {
+        if (ofCaller != null) {
+            transaction = ofCaller;
+        }
+    }
+
+    void subscribeIn(final @Nullable Transaction ofSubscriber) {
+        isSubscribed = true;
+        joinTransaction(ofSubscriber);
         if (ofSubscriber != null) {
-            transaction = ofSubscriber;
+            earlyRemovals.forEach(removal -> removal.accept(ofSubscriber));
+        }
+    }
+
+    /** The removal must not block. Once somebody has subscribed, writes know their transaction by themselves. */
+    void onSubscriptionInTransaction(final Consumer<Transaction> removal) {
+        if (!isSubscribed) {
+            earlyRemovals.add(removal);
         }
     }
 

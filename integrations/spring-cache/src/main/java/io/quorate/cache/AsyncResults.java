@@ -61,6 +61,9 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
                     : AsyncCall.callIn(null, () -> caching.invoke(method));
         }
         final AsyncCall call = new AsyncCall(threads.get());
+        if (KotlinDetector.isSuspendingFunction(method.getMethod())) {
+            ReactorResults.joinCoroutine(method, call);
+        }
         final Object result = AsyncCall.callIn(call, () -> caching.invoke(new Invocation(method, call)));
         if (result instanceof CompletableFuture<?> stage) {
             // A minimal stage refuses isDone.

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -48,8 +50,11 @@ record CacheSettings(
                         Objects.requireNonNullElse(own.maxLoadWait(), CacheLimits.DEFAULT_LOAD_WAIT)),
                 !Boolean.FALSE.equals(own.transactionAware()),
                 isOn(own.cacheNullValues(), binder, "cache-null-values"),
-                isOn(own.useKeyPrefix(), binder, "use-key-prefix") ? prefix : null,
-                binder.bind("spring.application.name", String.class).orElse(""),
+                // A placeholder that has lost its variable is the same text in every application.
+                isOn(own.useKeyPrefix(), binder, "use-key-prefix") && prefix != null && !prefix.contains("${")
+                        ? prefix
+                        : null,
+                ownerIn(binder),
                 isOn(own.enableStatistics(), binder, "enable-statistics"),
                 listAt(binder, "spring.cache.cache-names"),
                 allowed);
@@ -95,6 +100,17 @@ record CacheSettings(
         final QuorateCacheConfiguration local =
                 base.enableLocalHits(CacheLimits.localSize(path + "local-size", size), staleness);
         return Objects.requireNonNullElse(own.refreshAhead(), ofCode.refreshesAhead()) ? local.refreshAhead() : local;
+    }
+
+    /** Applications that keep their sessions apart are not the same. Those that share them may still cache different things under one name. */
+    private static String ownerIn(final Binder binder) {
+        return Stream.of(
+                        "spring.application.name",
+                        "spring.session.data.redis.namespace",
+                        "spring.session.redis.namespace")
+                .map(setting -> binder.bind(setting, String.class).orElse(""))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("\n"));
     }
 
     private static boolean isOn(final @Nullable Boolean own, final Binder binder, final String name) {

@@ -1,9 +1,12 @@
 package io.quorate.cache;
 
+import io.quorate.error.QuorateException;
+import io.quorate.version.Version;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -12,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one transaction does to one {@link Region}. Its puts wait for the commit, and only the transaction sees them meanwhile. Its evicts and
  * clears happen at once, and again at its end, since others may have loaded the old data in between.
+ *
+ * <p>A put is stored only if nobody has written its key since, because a transaction that commits later may reach the cache first.
  *
  * <p>Without a commit, the keys of its puts are evicted: a method may have changed data that the rollback does not restore. A write that comes
  * after the end, as that of a slow future does, is treated in the same way at once.
@@ -31,12 +36,18 @@ final class DeferredWrites implements WritePath {
     /**
      * The last write of a key.
      *
+     * @param basis what the key held at the miss of a load, or at a put
      * @param isWritten whether the transaction has put or evicted the key, apart from loads, so that its entry must not stay
      */
     private record Pending(
-            Object key, Entries.Address address, @Nullable Put put, boolean isWritten, long sinceNs) {
+            Object key,
+            Entries.Address address,
+            @Nullable Put put,
+            Entries.@Nullable Found basis,
+            boolean isWritten,
+            long sinceNs) {
         static Pending removal(final Object key, final Entries.Address address) {
-            return new Pending(key, address, null, true, 0);
+            return new Pending(key, address, null, null, true, 0);
         }
     }
 
@@ -74,12 +85,14 @@ final class DeferredWrites implements WritePath {
     @Override
     public synchronized Entries.Found asSeen(final Entries.Address address, final Entries.Found found) {
         final Pending own = pending.get(address.name());
-        final Put put = own == null ? null : own.put();
-        // Somebody else's evict or clear ends a loaded value for the transaction too.
-        if (put != null
-                && put.address().equals(address)
-                && (put.miss() == null || put.miss().isOfSameWritesAs(found))) {
-            return found.withValue(put.content().bytes());
+        // Somebody else's write ends a waiting value for the transaction too.
+        if (own != null
+                && own.put() != null
+                && own.basis() != null
+                && own.address().equals(address)
+                && own.basis().isOfSameWritesAs(found)
+                && wouldShowWrites(own, own.basis())) {
+            return found.withValue(own.put().content().bytes());
         }
         return found.missIf(holds(address));
     }
@@ -97,18 +110,27 @@ final class DeferredWrites implements WritePath {
 
     @Override
     public void put(final Put put) {
-        hold(put);
-        if (put.miss() == null && transaction.isReactive()) {
+        try {
+            hold(put, put.miss() == null ? basisOf(put) : put.miss());
+        } finally {
+            sendIfEnded();
+        }
+    }
+
+    private Entries.Found basisOf(final Put put) {
+        // If the read fails, the older value must not stay.
+        evictAtEnd(put.key(), put.address());
+        if (transaction.isReactive()) {
             // Spring looks a key up before anybody subscribes, so such a lookup cannot know its transaction.
             direct.evict(put.key(), put.address());
         }
-        sendIfEnded();
+        return direct.writer().read(put.address()).withValue(null);
     }
 
-    private synchronized void hold(final Put put) {
-        final boolean isWritten = put.miss() == null || isWritten(put.address());
+    private synchronized void hold(final Put put, final Entries.Found basis) {
         final boolean fits = bytes + sizeOf(put) <= MAX_BYTES;
-        hold(new Pending(put.key(), put.address(), fits ? put : null, isWritten, clockNs.getAsLong()));
+        hold(new Pending(
+                put.key(), put.address(), fits ? put : null, basis, isWritten(put.address()), clockNs.getAsLong()));
     }
 
     private synchronized void hold(final Pending write) {
@@ -127,16 +149,24 @@ final class DeferredWrites implements WritePath {
 
     @Override
     public void evict(final Object key, final Entries.Address address) {
-        hold(Pending.removal(key, address));
+        evictAtEnd(key, address);
         direct.evict(key, address);
         sendIfEnded();
     }
 
+    void evictAtEnd(final Object key, final Entries.Address address) {
+        hold(Pending.removal(key, address));
+    }
+
     @Override
     public void clear() {
-        reset(true);
+        clearAtEnd();
         direct.clear();
         sendIfEnded();
+    }
+
+    void clearAtEnd() {
+        reset(true);
     }
 
     private synchronized void reset(final boolean cleared) {
@@ -161,11 +191,7 @@ final class DeferredWrites implements WritePath {
         }
         sending.lock();
         try {
-            final Batch batch = takeAll();
-            if (batch.isCleared()) {
-                failures.ofClear(direct::clear);
-            }
-            batch.writes().forEach(write -> send(write, batch.isCleared()));
+            send(takeAll());
         } finally {
             sending.unlock();
         }
@@ -181,23 +207,59 @@ final class DeferredWrites implements WritePath {
         return batch;
     }
 
-    private void send(final Pending write, final boolean followsClear) {
-        final Put put = write.put();
-        final Entries.Found miss = put == null ? null : put.miss();
-        if (put != null && miss == null) {
-            failures.ofPut(put, () -> direct.put(put));
-        } else if (put != null && miss != null && !followsClear && isStillRight(write, miss)) {
-            failures.ofPut(put, () -> direct.putUnlessWritten(put, miss));
-        } else if (write.isWritten() || !followsClear) {
-            failures.ofEvict(write.key(), () -> direct.evict(write.key(), write.address()));
+    private void send(final Batch batch) {
+        final AtomicReference<@Nullable Version> cleared = new AtomicReference<>();
+        QuorateException timeout = batch.isCleared() ? failures.ofClear(() -> clearAgain(batch, cleared)) : null;
+        for (final Pending write : batch.writes()) {
+            if (timeout == null) {
+                timeout = run(write, writeFor(write, batch.isCleared(), cleared.get()));
+            } else {
+                // Each further write would wait as long, while the caller holds its connection to the database.
+                final QuorateException cause = timeout;
+                direct.writer().evictLater(write.address());
+                run(write, () -> {
+                    throw cause;
+                });
+            }
         }
     }
 
-    /**
-     * A load after the transaction's own evict may still have come before the change of the data. And the mark of somebody else's evict
-     * expires, after which the key looks as if nobody had written it since its miss.
-     */
-    private boolean isStillRight(final Pending load, final Entries.Found miss) {
-        return !load.isWritten() && (miss.version() != null || clockNs.getAsLong() - load.sinceNs() < MAX_HOLD_NS);
+    /** Notes the generation that it ends, which shows whether somebody else has cleared the cache since a put. */
+    private void clearAgain(final Batch batch, final AtomicReference<@Nullable Version> cleared) {
+        try {
+            if (batch.writes().stream().anyMatch(write -> write.put() != null)) {
+                cleared.set(direct.writer().generation());
+            }
+        } finally {
+            direct.clear();
+        }
+    }
+
+    private @Nullable QuorateException run(final Pending write, final Runnable work) {
+        return write.put() == null ? failures.ofEvict(write.key(), work) : failures.ofPut(write.put(), work);
+    }
+
+    private Runnable writeFor(final Pending write, final boolean followsClear, final @Nullable Version cleared) {
+        final Put put = write.put();
+        final Entries.Found basis = write.basis();
+        // A load after the transaction's own evict or clear may still have come before the change of the data.
+        if (put != null
+                && basis != null
+                && wouldShowWrites(write, basis)
+                && (put.miss() == null || !(write.isWritten() || followsClear))) {
+            if (!followsClear) {
+                return () -> direct.putUnlessWritten(put, basis);
+            }
+            if (cleared != null && cleared.equals(basis.generation())) {
+                return () -> direct.putUnlessWritten(
+                        put, new Entries.Found(direct.writer().generation(), null, basis.version()));
+            }
+        }
+        return write.isWritten() || !followsClear ? () -> direct.evict(write.key(), write.address()) : () -> {};
+    }
+
+    /** The mark of somebody else's evict expires, after which an absent key looks as if nobody had written it. */
+    private boolean wouldShowWrites(final Pending write, final Entries.Found basis) {
+        return basis.version() != null || clockNs.getAsLong() - write.sinceNs() < MAX_HOLD_NS;
     }
 }

@@ -36,6 +36,20 @@ final class EntryWriter {
         write(address.name(), asWrite(evict), evict);
     }
 
+    void evictLater(final Entries.Address address) {
+        removals.add(address.name(), () -> entries.evict(address));
+    }
+
+    /** What a later {@link #putUnlessWritten} expects. */
+    Entries.Found read(final Entries.Address address) {
+        return entries.get(address);
+    }
+
+    @Nullable
+    Version generation() {
+        return entries.generation();
+    }
+
     void clear() {
         write(null, asWrite(entries::clear), entries::clear);
     }

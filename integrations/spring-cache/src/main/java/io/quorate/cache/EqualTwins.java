@@ -94,9 +94,26 @@ final class EqualTwins {
                 || CacheKey.isLazyCollection(part)) {
             return Optional.empty();
         }
-        return copiesOf(part, depth + 1)
-                .filter(copy -> areEqual(part, copy) && !haveSameText(part, copy))
+        final Object loaded = withoutLazyCollections(part);
+        return copiesOf(loaded, depth + 1)
+                .filter(copy -> areEqual(loaded, copy) && !haveSameText(loaded, copy))
                 .findFirst();
+    }
+
+    /** An {@code equals} that looks at such a collection would query the database. */
+    private static Object withoutLazyCollections(final Object part) {
+        if (!CacheKey.isOpen(part.getClass())) {
+            return part;
+        }
+        final Copier copier = COPIERS.get(part.getClass());
+        Object result = part;
+        for (final Field field : copier.changeable().toList()) {
+            final Object value = ReflectionUtils.getField(field, part);
+            if (value != null && CacheKey.isLazyCollection(value)) {
+                result = copier.copyOf(result, field, null).orElse(result);
+            }
+        }
+        return result;
     }
 
     private Stream<Object> copiesOf(final Object part, final int depth) {

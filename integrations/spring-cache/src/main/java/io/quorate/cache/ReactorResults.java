@@ -2,6 +2,7 @@ package io.quorate.cache;
 
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.CoreSubscriber;
@@ -38,9 +39,19 @@ final class ReactorResults {
     static @Nullable Object forCaller(
             final @Nullable Object result, final AsyncCall call, final boolean evictsAfterwards) {
         return across(result, caller -> {
-            call.joinTransaction(transactionOf(caller, call));
+            call.subscribeIn(transactionOf(caller, call));
             return new Boundary.AtCaller(caller, call, evictsAfterwards, result instanceof Flux<?>);
         });
+    }
+
+    /** With {@code sync = true}, a suspend function runs in its caller's transaction, and may end before anybody subscribes. */
+    static void joinCoroutine(final MethodInvocation method, final AsyncCall call) {
+        final @Nullable Object[] arguments = method.getArguments();
+        final Object continuation = arguments[arguments.length - 1];
+        if (Transaction.IS_POSSIBLE && continuation != null) {
+            call.joinTransaction(ReactiveTransactions.in(
+                    SuspendingCalls.contextOf(method.getMethod(), continuation), call.executor()));
+        }
     }
 
     private static @Nullable Transaction transactionOf(final CoreSubscriber<?> caller, final AsyncCall call) {

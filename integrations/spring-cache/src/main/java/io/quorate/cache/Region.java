@@ -216,11 +216,14 @@ final class Region {
     }
 
     void evict(final Object key) {
-        paths.current().evict(key, entries.addressOf(key));
+        final Entries.Address address = entries.addressOf(key);
+        paths.repeatInSubscribersTransaction(writes -> writes.evictAtEnd(key, address));
+        paths.current().evict(key, address);
         counts.removals().increment();
     }
 
     void clear() {
+        paths.repeatInSubscribersTransaction(DeferredWrites::clearAtEnd);
         paths.current().clear();
         misses.forgetOfThisThread();
         loads.noteClearByThisThread();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +95,26 @@ class OwnersTest {
 
         cacheOf("shop", setting, "quorate.use-key-prefix=false").put("k", "v");
         assertNull(cacheOf("office", setting, "quorate.use-key-prefix=false").get("k"));
+    }
+
+    @Test
+    void shouldKeepApplicationsApartWhenTheirPrefixIsAPlaceholderWithoutValue() {
+        cacheOf("shop", "quorate.key-prefix=${UNSET}").put("k", "v");
+        assertNull(cacheOf("office", "quorate.key-prefix=${UNSET}").get("k"));
+    }
+
+    @Test
+    void shouldKeepApplicationsApartWhenOnlyTheNamespacesOfTheirSessionsDiffer() {
+        final List<Cache> caches = Stream.of("shop", "office")
+                .map(namespace -> {
+                    final GenericApplicationContext context = new GenericApplicationContext();
+                    context.setEnvironment(
+                            new MockEnvironment().withProperty("spring.session.redis.namespace", namespace));
+                    return new QuorateCacheManager(client, context).getCache("users");
+                })
+                .toList();
+        caches.get(0).put("k", "v");
+        assertNull(caches.get(1).get("k"));
     }
 
     @Test

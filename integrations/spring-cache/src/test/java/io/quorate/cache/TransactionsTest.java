@@ -140,6 +140,16 @@ class TransactionsTest {
             return work;
         }
 
+        @CacheEvict(key = "'k'", beforeInvocation = true)
+        public Mono<String> evictBefore(final Mono<String> work) {
+            return work;
+        }
+
+        @CacheEvict(allEntries = true, beforeInvocation = true)
+        public Mono<String> clearBefore(final Mono<String> work) {
+            return work;
+        }
+
         @CacheEvict(key = "'k'")
         public Mono<String> evictMono(final Mono<String> work) {
             return work;
@@ -489,6 +499,53 @@ class TransactionsTest {
                 other.put("k", "old");
             });
             assertNull(shared());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRemoveAgainWhenAReactiveMethodEvictsBeforeItRuns(final boolean clears) {
+        final Mono<String> call = clears ? prices.clearBefore(onLoop("done")) : prices.evictBefore(onLoop("done"));
+        inReactiveTransaction(true, call, () -> other.put("k", "old"));
+        assertNull(shared());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, evict", "false, clear", "false, put", "true, evict", "true, clear"})
+    void shouldDropAPutWhenSomebodyWritesItsKeyBeforeTheCommit(final boolean clearsFirst, final String rival) {
+        for (final boolean readsAgain : List.of(false, true)) {
+            inTransaction(true, () -> {
+                if (clearsFirst) {
+                    cache.clear();
+                }
+                prices.put("stale");
+                switch (rival) {
+                    case "evict" -> other.evict("k");
+                    case "clear" -> other.clear();
+                    default -> other.put("k", "later");
+                }
+                if (readsAgain) {
+                    assertNull(cache.get("k"));
+                }
+            });
+            assertNull(shared());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldWaitOnlyOnceWhenTheClusterIsSilentAtTheCommit() {
+        try (QuorateClient impatient = cluster.clientBuilder().connect()) {
+            final Cache failing = new QuorateCacheManager(impatient, context).getCache("prices");
+
+            // With a timeout for each put, this would outlast the test's own.
+            inTransaction(true, () -> {
+                IntStream.range(0, 500).forEach(key -> failing.put(key, "v"));
+                cluster.nodes().forEach(node -> node.faults().requests(FaultPlan.NONE.withDrop(1)));
+            });
+            cluster.nodes().forEach(node -> node.faults().clear());
+
+            assertEquals(500, handled.size());
         }
     }
 

@@ -8,6 +8,7 @@ import io.quorate.cache.QuorateCacheAutoConfiguration
 import io.quorate.cache.QuorateCacheManager
 import java.time.Duration
 import java.util.concurrent.CompletableFuture
+import java.util.concurrent.CompletableFuture.completedFuture
 import java.util.concurrent.atomic.AtomicInteger
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.async
@@ -31,6 +32,13 @@ import org.springframework.cache.annotation.Cacheable
 import org.springframework.cache.annotation.EnableCaching
 import org.springframework.context.annotation.Bean
 import org.springframework.context.annotation.Configuration
+import org.springframework.transaction.TransactionDefinition
+import org.springframework.transaction.reactive.AbstractReactiveTransactionManager
+import org.springframework.transaction.reactive.GenericReactiveTransaction
+import org.springframework.transaction.reactive.TransactionSynchronizationManager
+import org.springframework.transaction.reactive.TransactionalOperator
+import org.springframework.transaction.reactive.executeAndAwait
+import reactor.core.publisher.Mono
 import reactor.core.scheduler.Schedulers
 
 data class LazyQuery(val text: String) {
@@ -58,6 +66,17 @@ open class Prices(private val loads: AtomicInteger) {
 
     @Cacheable("search")
     open fun count(query: LazyQuery, page: Int) = query.words.size
+}
+
+/** Spring's reactive transactions with all their callbacks, but without a database. */
+class EmptyTransactions : AbstractReactiveTransactionManager() {
+    override fun doGetTransaction(manager: TransactionSynchronizationManager): Any = manager
+
+    override fun doBegin(manager: TransactionSynchronizationManager, transaction: Any, definition: TransactionDefinition) = Mono.empty<Void>()
+
+    override fun doCommit(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction) = Mono.empty<Void>()
+
+    override fun doRollback(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction) = Mono.empty<Void>()
 }
 
 @Configuration(proxyBeanMethods = false)
@@ -104,6 +123,19 @@ class SuspendingCacheTest {
         answered(null) { prices.remove("tea", it) }
         assertEquals("300", answered("300") { prices.findOnce("tea", it) })
         assertEquals("300", runBlocking { prices.find("tea", never) })
+    }
+
+    @Test
+    fun shouldCacheOnlyWhatCommitsWhenAFunctionLoadsInATransaction() = runBlocking {
+        val transactions = TransactionalOperator.create(EmptyTransactions())
+        for ((id, load) in listOf("tea" to prices::find, "milk" to prices::findOnce)) {
+            transactions.executeAndAwait { transaction ->
+                assertEquals("rolled back", load(id, completedFuture("rolled back")))
+                transaction.setRollbackOnly()
+            }
+            assertEquals("committed", transactions.executeAndAwait { load(id, completedFuture("committed")) })
+            assertEquals("committed", load(id, completedFuture("loaded again")))
+        }
     }
 
     @Test
