@@ -52,7 +52,7 @@ record MapFormat<V>(String name, Codec<V> codec) {
         final byte[] bytes = (stored == null ? encode(value) : present(codec.encodeUpdate(stored, value))).clone();
         try {
             Objects.requireNonNull(codec.decode(bytes.clone()), "the codec has returned null");
-        } catch (final RuntimeException e) {
+        } catch (final Exception e) {
             throw new UndecodableValueException(
                     "the new value of key \"" + KeyText.of(key(key)) + "\", " + bytes.length
                             + " bytes, was not written: use a codec that decodes what it encodes",

@@ -95,7 +95,8 @@ public final class Values {
             final Function<byte[], V> codec) {
         try {
             return Objects.requireNonNull(codec.apply(bytes), "the codec has returned null");
-        } catch (final RuntimeException e) {
+        } catch (final Exception e) {
+            // A codec in Kotlin throws checked exceptions too.
             throw new UndecodableValueException(
                     "the value of key \"" + KeyText.of(key.get()) + "\", version " + version + ", " + bytes.length
                             + " bytes, cannot be decoded: use the codec that wrote it, or put or delete the key",

@@ -4,6 +4,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.net.URL;
 import java.nio.ByteBuffer;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +53,7 @@ final class Comparison {
     private final StoredClasses classes;
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<Object> differing = Collections.newSetFromMap(new IdentityHashMap<>(0));
+    private final List<StoredClass> deriving = new ArrayList<>(0);
 
     Comparison(final StoredClasses classes) {
         this.classes = classes;
@@ -68,11 +71,12 @@ final class Comparison {
         List<Difference> differences = before.keySet().equals(back.keySet()) ? SAME : CHANGED;
         for (final Map.Entry<Class<?>, List<Object>> kind : before.entrySet()) {
             final List<Object> counterparts = back.get(kind.getKey());
-            differences = join(
-                    differences,
-                    counterparts == null
-                            ? judgeMissing(kind.getKey(), before, back)
-                            : compare(kind.getKey(), kind.getValue(), counterparts));
+            if (counterparts == null || counterparts.size() < kind.getValue().size()) {
+                differences = join(differences, judgeMissing(kind.getKey(), before, back));
+            }
+            if (counterparts != null) {
+                differences = join(differences, compare(kind.getKey(), kind.getValue(), counterparts));
+            }
         }
         return differences;
     }
@@ -141,7 +145,11 @@ final class Comparison {
         if (value instanceof Number && StoredClass.isOfJdk(type)) {
             return Number.class;
         }
-        return value instanceof Date ? Date.class : type;
+        if (value instanceof Date) {
+            return Date.class;
+        }
+        // A lazy entity stands for an object of the declared class, and adds no property to it.
+        return type.getName().contains("$HibernateProxy") ? type.getSuperclass() : type;
     }
 
     /** A class with its own serializer may come back as another of its family, as Jackson's nodes and the proxies of JPA do. */
@@ -174,18 +182,43 @@ final class Comparison {
             return compare(elementsOf(written), elementsOf(read));
         }
         if (kind == Map.class) {
-            return join(
-                    compare(flatten(written, Map::keySet), flatten(read, Map::keySet)),
-                    compare(flatten(written, Map::values), flatten(read, Map::values)));
+            return compareMaps(written, read);
         }
         final StoredClass stored = classes.get(kind);
         if (written.get(0) instanceof Enum || (!stored.isBean() && kind != Object.class && StoredClass.isOfJdk(kind))) {
-            return areSame(written, read, value -> value) ? SAME : CHANGED;
+            // A URL would resolve its host to compare itself.
+            return areSame(written, read, value -> value instanceof URL ? value.toString() : value) ? SAME : CHANGED;
         }
         if (stored.lacksKotlinModule()) {
             return loss("cannot be stored, because " + KotlinSupport.adviceFor(kind));
         }
         return compareUnseen(stored, written, read);
+    }
+
+    private List<Difference> compareMaps(final List<Object> written, final List<Object> read) {
+        final List<Difference> differences = join(
+                compare(flatten(written, Map::keySet), flatten(read, Map::keySet)),
+                compare(flatten(written, Map::values), flatten(read, Map::values)));
+        // Columns do not show that values have changed their keys.
+        return differences.isEmpty() && !plainEntriesOf(written).equals(plainEntriesOf(read)) ? CHANGED : differences;
+    }
+
+    private static Set<Object> plainEntriesOf(final List<Object> maps) {
+        final Set<Object> entries = new HashSet<>();
+        maps.forEach(map -> ((Map<?, ?>) map).forEach((key, value) -> {
+            if (isWord(key) && isWord(value)) {
+                entries.add(Map.entry(key, value instanceof Number number ? (Object) number.longValue() : value));
+            }
+        }));
+        return entries;
+    }
+
+    private static boolean isWord(final @Nullable Object value) {
+        return value instanceof String
+                || value instanceof Boolean
+                || value instanceof Enum
+                || value instanceof Integer
+                || value instanceof Long;
     }
 
     /** An object is compared once, which ends cycles. When it is met again, it differs if it did then. */
@@ -215,18 +248,43 @@ final class Comparison {
             return isKnown && hasSameHiddenState(stored, written, read) ? SAME : CHANGED;
         }
         List<Difference> differences = SAME;
-        List<Difference> withoutField = SAME;
+        List<Difference> derived = SAME;
         for (final StoredClass.Property property : stored.properties()) {
+            final Field field = property.field();
+            if (field == null) {
+                derived = join(derived, compareDerived(stored, property, written, read));
+                continue;
+            }
             final List<Difference> found = below(property.name(), compareMember(property.getter(), written, read));
-            if (property.hasField()) {
-                differences = join(differences, found);
+            // A getter may encrypt its field.
+            if (!found.isEmpty()
+                    && field.getType() == String.class
+                    && compareMember(field, written, read).isEmpty()) {
+                derived = join(derived, found);
             } else {
-                withoutField = join(withoutField, found);
+                differences = join(differences, found);
             }
         }
-        return withoutField.isEmpty() || hasSameHiddenState(stored, written, read)
+        return derived.isEmpty() || hasSameHiddenState(stored, written, read)
                 ? differences
-                : join(differences, withoutField);
+                : join(differences, derived);
+    }
+
+    /** A getter that makes a new object of its own class, as a shape's bounds do, could be followed forever. Below itself, the fields count. */
+    private List<Difference> compareDerived(
+            final StoredClass stored,
+            final StoredClass.Property property,
+            final List<Object> written,
+            final List<Object> read) {
+        if (deriving.contains(stored)) {
+            return stored.hidden().stream()
+                    .flatMap(field -> compareMember(field, written, read).stream())
+                    .toList();
+        }
+        deriving.add(stored);
+        final List<Difference> found = below(property.name(), compareMember(property.getter(), written, read));
+        deriving.remove(deriving.size() - 1);
+        return found;
     }
 
     private boolean hasSameHiddenState(final StoredClass stored, final List<Object> written, final List<Object> read) {

@@ -14,6 +14,7 @@ import java.lang.reflect.Member;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A mapper of Jackson 2. */
@@ -39,7 +40,7 @@ final class Jackson2Mapping<V> implements Mapping<V> {
 
     @Override
     public V read(final byte[] json) throws IOException {
-        return reader.readValue(json);
+        return Objects.requireNonNull(reader.readValue(json), "the JSON is null");
     }
 
     @Override

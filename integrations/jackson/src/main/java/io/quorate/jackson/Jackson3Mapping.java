@@ -4,6 +4,7 @@ import java.lang.reflect.Member;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -40,7 +41,7 @@ final class Jackson3Mapping<V> implements Mapping<V> {
 
     @Override
     public V read(final byte[] json) {
-        return reader.readValue(json);
+        return Objects.requireNonNull(reader.readValue(json), "the JSON is null");
     }
 
     @Override

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** JSON as a tree of {@link Fields}, lists, strings and {@link Literal}s. Jackson's own trees do not keep the text of a number. */
 final class Json {
 
-    private static final Literal NULL = new Literal("null");
+    static final Literal NULL = new Literal("null");
     private static final JsonFactory FACTORY = lenientFactory();
 
     private Json() {}
@@ -116,6 +116,18 @@ final class Json {
 
     static Collection<?> childrenOf(final Object tree) {
         return tree instanceof Fields fields ? fields.values() : tree instanceof List<?> list ? list : List.of();
+    }
+
+    static int countNames(final Object tree) {
+        int count = tree instanceof Fields fields ? fields.size() : 0;
+        for (final Object child : childrenOf(tree)) {
+            count += countNames(child);
+        }
+        return count;
+    }
+
+    static boolean isScalar(final Object tree) {
+        return tree instanceof String || tree instanceof Literal;
     }
 
     /** How often each leaf occurs. An object is a leaf too, so that one without properties counts. */

@@ -6,9 +6,7 @@ import io.quorate.error.Outcome;
 import io.quorate.error.RedactedException;
 import io.quorate.error.ValidationException;
 import io.quorate.jackson.Comparison.Difference;
-import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The codec behind {@link JacksonCodec} and {@link Jackson3Codec}.
+ *
+ * <p>It catches every exception, since code in Kotlin throws checked ones without declaring them.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -27,11 +27,13 @@ final class JsonCodec<V> implements Codec<V> {
     private final Mapping<V> mapping;
     private final StoredClasses classes;
     private final RoundTrip<V> roundTrip;
+    private final Updates<V> updates;
 
     JsonCodec(final Mapping<V> mapping) {
         this.mapping = mapping;
         this.classes = new StoredClasses(mapping);
         this.roundTrip = new RoundTrip<>(mapping, classes);
+        this.updates = new Updates<>(mapping, classes, roundTrip);
     }
 
     @Override
@@ -40,14 +42,14 @@ final class JsonCodec<V> implements Codec<V> {
         final byte[] json;
         try {
             json = mapping.write(value);
-        } catch (final IOException | RuntimeException e) {
+        } catch (final Exception e) {
             throw refusal(
                     value, subjectOf(e) + " cannot be written as JSON: give its class getters or a serializer", e);
         }
         final Difference loss;
         try {
-            loss = roundTrip.lossOf(value, json, read(json));
-        } catch (final IOException | RuntimeException e) {
+            loss = roundTrip.lossOf(value, json, mapping.read(json));
+        } catch (final Exception e) {
             throw refusal(value, whyUnreadable(value, e), e);
         }
         if (loss != null) {
@@ -59,8 +61,8 @@ final class JsonCodec<V> implements Codec<V> {
     @Override
     public V decode(final byte[] bytes) {
         try {
-            return read(bytes);
-        } catch (final IOException | RuntimeException e) {
+            return mapping.read(bytes);
+        } catch (final Exception e) {
             throw RedactedException.of("the JSON does not fit the class, since " + subjectOf(e) + " cannot be read", e);
         }
     }
@@ -68,45 +70,15 @@ final class JsonCodec<V> implements Codec<V> {
     @Override
     public byte[] encodeUpdate(final byte[] stored, final V value) {
         final byte[] json = encode(value);
-        final byte[] merged;
         try {
-            merged = withSkipped(stored, json);
-            if (merged == json || roundTrip.lossOf(value, json, read(merged)) == null) {
-                return merged;
-            }
+            return updates.merged(stored, value, json);
         } catch (final UnknownPlaceException e) {
             final List<String> path =
                     e.names().stream().filter(classes::isProperty).toList();
             throw refusal(value, subjectOf(path) + " " + e.getMessage() + UPDATE_ADVICE, null);
-        } catch (final IOException | RuntimeException e) {
+        } catch (final Exception e) {
             throw refusal(value, subjectOf(e) + " cannot be merged with the stored value" + UPDATE_ADVICE, e);
         }
-        throw refusal(value, "the stored properties that its class skips would change it" + UPDATE_ADVICE, null);
-    }
-
-    private byte[] withSkipped(final byte[] stored, final byte[] json) throws IOException {
-        // The function may have changed the object that it was given.
-        final byte[] understood = mapping.write(read(stored));
-        if (Arrays.equals(understood, stored)) {
-            return json;
-        }
-        final Object base = Json.parse(understood);
-        final Object kept =
-                new SkippedProperties(Json.parse(stored), base, probe -> readsAlike(understood, probe)).addedToBase();
-        return kept.equals(base) ? json : Json.write(UpdateMerge.of(base, kept, Json.parse(json)));
-    }
-
-    private boolean readsAlike(final byte[] json, final byte[] other) throws IOException {
-        final V value = read(json);
-        try {
-            return roundTrip.lossOf(value, mapping.write(value), read(other)) == null;
-        } catch (final IOException | RuntimeException e) {
-            return false;
-        }
-    }
-
-    private V read(final byte[] json) throws IOException {
-        return Objects.requireNonNull(mapping.read(json), "the JSON is null");
     }
 
     private String whyUnreadable(final V value, final Exception error) {

@@ -66,7 +66,7 @@ final class RoundTrip<V> {
         Difference near = null;
         for (final Difference difference : differences) {
             final List<String> path = difference.path();
-            if (!path.isEmpty() && names.contains(path.get(path.size() - 1))) {
+            if (!path.isEmpty() && names.containsAll(path)) {
                 return difference;
             }
             if (innermost == null || path.isEmpty() || path.contains(innermost)) {
