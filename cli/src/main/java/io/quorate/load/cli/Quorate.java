@@ -242,7 +242,8 @@ public final class Quorate implements Runnable {
             final String message = error instanceof UnmatchedArgumentException unmatched
                     ? UnmatchedArguments.message(unmatched)
                     : error.getMessage();
-            err.println("quorate: " + Messages.withoutSecrets(message + ConfigDefaults.origin(error), List.of(args)));
+            err.println("quorate: "
+                    + Messages.asOneLine(Messages.shown(message + ConfigDefaults.origin(error), List.of(args))));
             err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
             return ExitCode.USAGE;
         };
@@ -264,7 +265,7 @@ public final class Quorate implements Runnable {
     }
 
     private static int onFailure(final CommandFailure failure, final PrintWriter err, final List<String> args) {
-        err.println("quorate: " + Messages.withoutSecrets(String.valueOf(failure.getMessage()), args));
+        err.println("quorate: " + Messages.shown(String.valueOf(failure.getMessage()), args));
         return failure.exitCode();
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.load.config;
 
+import io.quorate.internal.files.Excerpt;
 import io.quorate.internal.files.UserFile;
-import io.quorate.load.file.Excerpt;
 import io.quorate.load.file.FileNames;
 import io.quorate.load.file.JsonFile;
 import java.io.IOException;

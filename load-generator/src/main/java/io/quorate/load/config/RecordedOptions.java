@@ -1,7 +1,7 @@
 package io.quorate.load.config;
 
+import io.quorate.internal.files.Excerpt;
 import io.quorate.internal.files.Secrets;
-import io.quorate.load.file.Excerpt;
 import io.quorate.url.internal.Scheme;
 import java.util.ArrayList;
 import java.util.HexFormat;

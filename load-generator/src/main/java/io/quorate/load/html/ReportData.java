@@ -2,6 +2,7 @@ package io.quorate.load.html;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.quorate.internal.files.ShellWord;
 import io.quorate.load.record.Histograms;
 import io.quorate.load.recorded.Interval;
 import io.quorate.load.recorded.Members;
@@ -16,7 +17,6 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +32,6 @@ final class ReportData {
     private static final int MAX_VIOLATIONS = 50;
     /** Option values that mean an open loop. */
     private static final Set<String> OPEN_LOOP = Set.of("", "0", "false", "off");
-
-    private static final Pattern SHELL_SAFE = Pattern.compile("[A-Za-z0-9/._-]+");
 
     private ReportData() {}
 
@@ -80,9 +78,7 @@ final class ReportData {
         data.addProperty("lostNodes", lostNodes(json));
         data.add("notChecked", Members.array(json, "notChecked"));
         data.addProperty("timesHoldUpTo", Members.number(json, "timesHoldUpTo"));
-        data.addProperty(
-                "command",
-                "quorate run --config " + quoted(folder.resolve("run.json").toString()));
+        data.addProperty("command", "quorate run --config " + ShellWord.of(folder.resolve("run.json")));
         data.add("objectives", Objectives.of(json));
         Consistency.add(json, data);
         data.add("violations", JsonLines.firstObjects(run.lines("violations.jsonl"), MAX_VIOLATIONS));
@@ -128,11 +124,6 @@ final class ReportData {
         final String closed = MemberText.of(config, "closed");
         loop.addProperty("closed", closed != null && !OPEN_LOOP.contains(closed));
         return loop;
-    }
-
-    /** Quotes a path for a shell. */
-    private static String quoted(final String path) {
-        return SHELL_SAFE.matcher(path).matches() ? path : "'" + path.replace("'", "'\\''") + "'";
     }
 
     private static void operations(final RecordedRun run, final JsonObject data) {

@@ -1,6 +1,6 @@
 package io.quorate.load.trace;
 
-import io.quorate.load.file.Excerpt;
+import io.quorate.internal.files.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.quorate.load.trace;
 
-import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.quorate.internal.files.UserText;
+import io.quorate.load.file.Compression;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -11,21 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.Map;
-import java.util.zip.GZIPInputStream;
 
 /** Opens a trace by its first bytes: plain, gzip or zstd, and UTF-16 as UTF-8. Other bytes stay as they are, since keys may be any. */
 final class TraceInput {
 
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAGIC_BYTES = 4;
-    private static final Map<String, String> OTHER_ARCHIVES = Map.of(
-            "504b0304",
-            "a zip archive or a spreadsheet",
-            "fd377a58",
-            "compressed with xz",
-            "425a6839",
-            "compressed with bzip2");
 
     private TraceInput() {}
 
@@ -39,7 +30,7 @@ final class TraceInput {
         final InputStream raw = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES);
         boolean isOpen = false;
         try {
-            final InputStream bytes = unpacked(raw);
+            final InputStream bytes = new BufferedInputStream(Compression.unpacked(raw));
             final String mark = magic(bytes);
             isOpen = true;
             return mark.startsWith("fffe") || mark.startsWith("feff") ? new AsUtf8(UserText.reader(bytes)) : bytes;
@@ -48,26 +39,6 @@ final class TraceInput {
                 raw.close();
             }
         }
-    }
-
-    private static InputStream unpacked(final InputStream raw) throws IOException {
-        final String magic = magic(raw);
-        if (magic.startsWith("1f8b")) {
-            return new BufferedInputStream(new GZIPInputStream(raw, BUFFER_BYTES));
-        }
-        // pzstd begins with a frame that is to be skipped.
-        if (magic.equals("28b52ffd") || magic.equals("502a4d18")) {
-            try {
-                return new BufferedInputStream(new ZstdInputStreamNoFinalizer(raw));
-            } catch (final LinkageError e) {
-                throw new TraceException("the library for zstd does not load here (" + e + "): unpack the file", e);
-            }
-        }
-        final String other = OTHER_ARCHIVES.get(magic);
-        if (other != null) {
-            throw new TraceException("the file is " + other + ": save it as text, plain or with gzip or zstd");
-        }
-        return raw;
     }
 
     private static String magic(final InputStream in) throws IOException {

@@ -2,6 +2,7 @@ package io.quorate.load.trace;
 
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.quorate.load.file.Compression;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -64,16 +65,7 @@ public final class TraceReader implements AutoCloseable {
     }
 
     private static TraceException unreadable(final long line, final IOException e) {
-        if (String.valueOf(e.getMessage()).contains("Frame requires too much memory")) {
-            return new TraceException(
-                    "the file is compressed with a zstd window of more than 128 MiB: unpack it with zstd -d --long=31",
-                    e);
-        }
-        return new TraceException(
-                "the file is cut off or damaged after line " + line + " ("
-                        + Objects.requireNonNullElse(e.getMessage(), "unexpected end")
-                        + "): fetch it again, or unpack what there is",
-                e);
+        return new TraceException(Compression.explain(e, line), e);
     }
 
     /** Puts a prefix before each key. Hashes stay, and with them indices and shards. */

@@ -1,6 +1,6 @@
 package io.quorate.load.ycsb;
 
-import io.quorate.load.file.Excerpt;
+import io.quorate.internal.files.Excerpt;
 import io.quorate.load.file.Lines;
 import java.io.IOException;
 import java.io.StringReader;

@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.quorate.internal.files.Excerpt;
 import io.quorate.node.ClusterHistory;
 import io.quorate.node.HistoryRecord;
 import io.quorate.ring.StoreRecord;
@@ -107,7 +108,7 @@ public final class HistoryDocument {
                 | IllegalArgumentException
                 | UnsupportedOperationException e) {
             throw new IOException(
-                    "the history cannot be read: " + e.getMessage()
+                    "the history cannot be read: " + Excerpt.of(String.valueOf(e.getMessage()))
                             + "; delete it while the nodes run on their own data directories, and they write it again",
                     e);
         }

@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.quorate.internal.files.Excerpt;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingMember;
@@ -125,7 +126,7 @@ public final class RingDocument {
                 | IllegalArgumentException
                 | UnsupportedOperationException
                 | DateTimeParseException e) {
-            throw new IOException("the ring cannot be read: " + e.getMessage(), e);
+            throw new IOException("the ring cannot be read: " + Excerpt.of(String.valueOf(e.getMessage())), e);
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 class HistoryDocumentTest {
 
@@ -79,5 +80,14 @@ class HistoryDocumentTest {
                                 random.nextLong(1, 99),
                                 random.nextLong()))
                         .toList());
+    }
+
+    @Test
+    void shouldRepeatOnlyALineWhenADocumentIsNoObject() {
+        final String huge = "[" + "1,".repeat(100_000) + "1]";
+        for (final Executable read :
+                List.<Executable>of(() -> HistoryDocument.parse(huge), () -> RingDocument.parse(huge))) {
+            assertTrue(assertThrows(IOException.class, read).getMessage().length() < 400);
+        }
     }
 }

@@ -72,7 +72,7 @@ final class ReservedKeys {
                 + ": start the earlier release again, here and on every upgraded node, copy"
                 + " the key to another name, delete it with a --write-quorum of all replicas, then upgrade."
                 + " A node that no longer owns the key drops its copy when its --reclaim-after has passed."
-                + " 'quorate cluster restore --dry-run --accept-loss " + folder.path() + "' lists all such keys");
+                + " 'quorate cluster restore --dry-run --accept-loss DIRECTORY' lists all such keys");
     }
 
     /** Removes records that no purge would find, and that scans would list out of order. */

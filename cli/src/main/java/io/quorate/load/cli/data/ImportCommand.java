@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  quorate import --target quorate://127.0.0.1:7001 all.jsonl",
-            "  gunzip < users.jsonl.gz | quorate import --target quorate://127.0.0.1:7001 -",
+            "  quorate import --target quorate://127.0.0.1:7001 users.jsonl.gz",
             "",
             "Keys that have a value keep it, so an import can be repeated after an interruption. At a bad line, or if the export was cut off, it"
                     + " says what it has written and exits with 2. See docs/data.md."
@@ -50,7 +50,7 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--overwrite", description = "Replace the values of keys that exist.")
     private boolean overwrites;
 
-    @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
+    @Parameters(paramLabel = "FILE", description = "The file, or - for standard input; plain, gzip or zstd.")
     private Path file;
 
     @Override

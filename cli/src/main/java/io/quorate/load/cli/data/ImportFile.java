@@ -4,6 +4,7 @@ import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import io.quorate.internal.files.UserText;
+import io.quorate.load.file.Compression;
 import io.quorate.load.file.Lines;
 import io.quorate.validation.KeyText;
 import io.quorate.validation.KeyValuePolicy;
@@ -56,10 +57,14 @@ final class ImportFile {
     ImportFile(final String name, final InputStream bytes, final KeyValuePolicy policy) throws IOException {
         this.name = name;
         this.policy = policy;
-        this.lines = new Lines(
-                name,
-                UserText.markingReader(bytes),
-                CHARS_PER_BYTE * (policy.maxKeyBytes() + policy.maxValueBytes()) + SPARE_CHARS);
+        try {
+            this.lines = new Lines(
+                    name,
+                    UserText.markingReader(Compression.unpacked(bytes)),
+                    CHARS_PER_BYTE * (policy.maxKeyBytes() + policy.maxValueBytes()) + SPARE_CHARS);
+        } catch (final IOException e) {
+            throw Compression.isDamage(e) ? new IOException(Compression.explain(e, 0), e) : e;
+        }
     }
 
     long lineNumber() {
@@ -69,7 +74,7 @@ final class ImportFile {
     /** Returns null at the end of a whole file. */
     @Nullable
     Item next() throws IOException {
-        for (String line = lines.next(); line != null; line = lines.next()) {
+        for (String line = nextLine(); line != null; line = nextLine()) {
             if (line.isBlank()) {
                 continue;
             }
@@ -92,6 +97,16 @@ final class ImportFile {
             throw bad("the export is cut off after this line: " + PARTS);
         }
         return null;
+    }
+
+    private @Nullable String nextLine() throws IOException {
+        try {
+            return lines.next();
+        } catch (final IOException e) {
+            throw Compression.isDamage(e)
+                    ? new IOException(name + ": " + Compression.explain(e, lines.number()), e)
+                    : e;
+        }
     }
 
     private void onHeader(final Map<String, String> fields) throws IOException {

@@ -2,6 +2,7 @@ package io.quorate.load.cli.lock;
 
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.data.SafeText;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.TargetOptions;
@@ -165,7 +166,8 @@ public final class LockCommand implements Callable<Integer> {
                 .acquire(name, ttl, wait, atLeast)
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.LEASE_TAKEN,
-                        "another process holds the lease " + name + ", and --wait=" + Durations.text(wait)
+                        "another process holds the lease " + SafeText.escaped(name.getBytes(StandardCharsets.UTF_8))
+                                + ", and --wait=" + Durations.text(wait)
                                 + " is over: try again later, or wait longer"));
     }
 

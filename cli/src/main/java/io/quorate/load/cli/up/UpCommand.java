@@ -3,6 +3,7 @@ package io.quorate.load.cli.up;
 import io.quorate.QuorateClient;
 import io.quorate.engine.NodeStatus;
 import io.quorate.error.ConnectionFailedException;
+import io.quorate.internal.files.ShellWord;
 import io.quorate.load.cli.option.ClockCheck;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.Numbers;
@@ -229,7 +230,7 @@ public final class UpCommand implements Callable<Integer> {
             return String.join(" ", command, String.join(" ", nodeOptions())).strip();
         }
         final Path folder = LocalNodes.folderOf(data.toAbsolutePath(), firstPort + all.indexOf(node));
-        return command + " --data '" + folder.toString().replace("'", "'\\''") + "'";
+        return command + " --data " + ShellWord.of(folder);
     }
 
     private void say(final String line) {

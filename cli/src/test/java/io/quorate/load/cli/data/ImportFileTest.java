@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.github.luben.zstd.Zstd;
 import io.quorate.validation.KeyValuePolicy;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +42,19 @@ class ImportFileTest {
     }
 
     private static List<Item> read(final byte[] bytes) throws IOException {
-        final ImportFile file = new ImportFile("f", new ByteArrayInputStream(bytes), POLICY);
+        return read(new ByteArrayInputStream(bytes));
+    }
+
+    private static byte[] gzip(final String text) throws IOException {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(utf8(text));
+        }
+        return bytes.toByteArray();
+    }
+
+    private static List<Item> read(final InputStream bytes) throws IOException {
+        final ImportFile file = new ImportFile("f", bytes, POLICY);
         final List<Item> items = new ArrayList<>();
         for (Item item = file.next(); item != null; item = file.next()) {
             items.add(item);
@@ -65,6 +81,32 @@ class ImportFileTest {
         assertEquals(fixture(), exportOf(items));
         assertEquals(6, read(utf8(fixture().repeat(2))).size());
         assertTrue(Files.readString(Path.of("../docs/data.md")).contains(fixture()));
+    }
+
+    @Test
+    void shouldReadTheSameWhenAFileIsCompressed() throws IOException {
+        assertEquals(fixture(), exportOf(read(gzip(fixture()))));
+        assertEquals(fixture(), exportOf(read(Zstd.compress(utf8(fixture())))));
+    }
+
+    @Test
+    void shouldReadAllPartsWhenAPipeIsEmptyBetweenJoinedGzipFiles() throws IOException {
+        final byte[] part = gzip(fixture());
+        final InputStream pipe =
+                new SequenceInputStream(new ByteArrayInputStream(part), new ByteArrayInputStream(part));
+        assertEquals(6, read(pipe).size());
+    }
+
+    @Test
+    void shouldNameTheCauseWhenACompressedFileIsCutOff() throws IOException {
+        final String line = "{\"key\":\"a\",\"value\":\"b\"}\n";
+        for (final byte[] whole : List.of(gzip(line), Zstd.compress(utf8(line)))) {
+            for (int length = 4; length < whole.length; length++) {
+                final String refusal = refusal(Arrays.copyOf(whole, length));
+                assertTrue(refusal.contains("cut off or damaged"), refusal);
+            }
+        }
+        assertTrue(refusal(utf8("PK\3\4")).contains("zip archive"));
     }
 
     @Test

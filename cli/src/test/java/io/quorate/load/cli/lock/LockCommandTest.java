@@ -142,6 +142,23 @@ class LockCommandTest {
     }
 
     @Test
+    void shouldEscapeTheNameWhenAnotherProcessHoldsIt() {
+        final String name = "b\u00fcro\n\033[2J";
+        final String[] command = {
+            "lock",
+            "--target=quorate://" + nodes.target() + "?timeout=20s",
+            "--at-least=1h",
+            "--wait=0s",
+            name,
+            "--",
+            "true"
+        };
+        assertEquals(new Cli.Result(0, "", ""), Cli.run(command));
+        final String refusal = Cli.run(command).err();
+        assertTrue(refusal.contains("the lease b\u00fcro\\x0a\\x1b[2J, and"), refusal);
+    }
+
+    @Test
     void shouldReleaseTheLeaseWhenTheCommandCannotBeStarted() {
         final Cli.Result result = tryLock("missing", folder.resolve("none").toString());
         assertEquals(ExitCode.CANNOT_START, result.exitCode(), result.toString());

@@ -1,5 +1,6 @@
 package io.quorate.transport.redis;
 
+import io.quorate.internal.files.ShellWord;
 import io.quorate.ring.RingConfig;
 import io.quorate.validation.OptionChecks;
 import java.util.HashMap;
@@ -99,7 +100,7 @@ record Facts(UUID history, int writeQuorum, @Nullable String keyPrefix) {
             return null;
         }
         return "the cluster's key prefix is " + keyPrefix(facts, options) + " and not " + told
-                + ": if its records have " + told + ", run quorate redis configure --redis-prefix " + told
+                + ": if its records have " + told + ", run quorate redis configure --redis-prefix " + ShellWord.of(told)
                 + "; otherwise leave the prefix out";
     }
 

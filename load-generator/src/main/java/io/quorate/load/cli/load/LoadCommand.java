@@ -1,5 +1,6 @@
 package io.quorate.load.cli.load;
 
+import io.quorate.internal.files.ShellWord;
 import io.quorate.load.check.Gap;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Numbers;
@@ -408,7 +409,8 @@ public final class LoadCommand implements Callable<Integer> {
 
     private String again(final LoadCheckpoint state) {
         return "the same options with --seed=" + keySpace.seed() + " --out="
-                + state.file().toAbsolutePath().getParent() + " continue where it stopped";
+                + ShellWord.of(String.valueOf(state.file().toAbsolutePath().getParent()))
+                + " continue where it stopped";
     }
 
     private CommandFailure cannotWrite(final LoadCheckpoint state, final IOException e) {

@@ -1,7 +1,7 @@
 package io.quorate.load.cli.session;
 
+import io.quorate.internal.files.Excerpt;
 import io.quorate.load.check.EarlierWrites;
-import io.quorate.load.file.Excerpt;
 import io.quorate.load.workload.ValueOrigin;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;

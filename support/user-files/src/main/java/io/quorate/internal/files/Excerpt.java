@@ -1,8 +1,16 @@
-package io.quorate.load.file;
+package io.quorate.internal.files;
 
-/** Makes text from a file fit into a message. */
+/** Makes a user's input fit into a message. */
 public final class Excerpt {
+    /** Enough for a user to recognize the input. */
+    private static final int LINE_CHARS = 160;
+
     private Excerpt() {}
+
+    /** {@return at most a line of a text} */
+    public static String of(final String text) {
+        return of(text, LINE_CHARS);
+    }
 
     /**
      * {@return the start of a text, with a question mark for each control character, and three dots if there is more}

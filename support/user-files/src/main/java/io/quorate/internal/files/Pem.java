@@ -66,7 +66,7 @@ public final class Pem {
                         file + " has no private key in PEM: name a file with a line BEGIN PRIVATE KEY"));
         if (block.label().startsWith("ENCRYPTED") || block.body().contains("Proc-Type:")) {
             throw new IOException("the private key in " + file + " is encrypted: write it without a password by"
-                    + " openssl pkey -in " + file + " -out NEW_FILE");
+                    + " openssl pkey -in " + ShellWord.of(file) + " -out NEW_FILE");
         }
         try {
             return switch (block.label()) {

@@ -1,10 +1,10 @@
 package io.quorate.load.cli.option.load;
 
+import io.quorate.internal.files.Excerpt;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.config.ConfigDefaults;
 import io.quorate.load.config.ResolvedConfig;
-import io.quorate.load.file.Excerpt;
 import io.quorate.load.workload.Preset;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.ValueSizes;

@@ -1,5 +1,6 @@
 package io.quorate.serving.internal.access;
 
+import io.quorate.internal.files.Excerpt;
 import java.util.Locale;
 
 /** What a principal may do. Each role includes those before it. */
@@ -19,7 +20,7 @@ public enum Role {
                 return role;
             }
         }
-        throw new IllegalArgumentException("role \"" + name + "\" is none of read, write, admin");
+        throw new IllegalArgumentException("role \"" + Excerpt.of(name) + "\" is none of read, write, admin");
     }
 
     String label() {

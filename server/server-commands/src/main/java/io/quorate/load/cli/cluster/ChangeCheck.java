@@ -1,6 +1,7 @@
 package io.quorate.load.cli.cluster;
 
 import io.quorate.engine.internal.ring.FoundCluster;
+import io.quorate.internal.files.ShellWord;
 import io.quorate.load.cli.option.FailureTolerance;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
@@ -114,7 +115,7 @@ final class ChangeCheck {
 
     private String withZone(final String member) {
         final String zone = placement.node(placement.indexOf(member)).zone();
-        return zone.isEmpty() ? member : member + " --zone=" + ChangeCommand.forShell(zone);
+        return zone.isEmpty() ? member : member + " --zone=" + ShellWord.of(zone);
     }
 
     /** For a dry run. */

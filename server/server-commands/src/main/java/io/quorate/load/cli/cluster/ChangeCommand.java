@@ -1,5 +1,6 @@
 package io.quorate.load.cli.cluster;
 
+import io.quorate.internal.files.ShellWord;
 import io.quorate.load.cli.members.MemberFinder;
 import io.quorate.load.cli.members.PlacementWarnings;
 import io.quorate.load.cli.option.node.RingSourceOption;
@@ -136,12 +137,8 @@ abstract class ChangeCommand implements Callable<Integer> {
                 .flatMap(option -> option.arity().max() == 0
                         ? Stream.of(option.longestName())
                         : option.originalStringValues().stream()
-                                .map(value -> option.longestName() + "=" + forShell(value)))
+                                .map(value -> option.longestName() + "=" + ShellWord.of(value)))
                 .collect(Collectors.joining(" "));
-    }
-
-    static String forShell(final String value) {
-        return value.matches("[\\w:/.,-]+") ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 
     private int drive() throws InterruptedException {
