@@ -87,7 +87,7 @@ class StepPlanTest {
 
         times.record(5 * S, Outcome.OK, 3_000_000);
 
-        assertEquals(3e6, times.step(5).response().getMaxValue(), 3e4);
+        assertEquals(3e6, (double) times.step(5).response().getMaxValue(), 3e4);
         assertTrue(times.step(5).response().getEstimatedFootprintInBytes() < 2_000);
     }
 }
