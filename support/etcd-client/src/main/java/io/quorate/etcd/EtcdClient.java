@@ -16,7 +16,7 @@ import java.time.Duration;
  * <b>Errors.</b> Each failure says whether a write may have been applied. No text has a secret.
  *
  * <p><b>Guarantee.</b> Never repeats a write that may have been applied. A request fails if no member is connected.
- * Members without a leader are avoided. Lost connections are reopened, and make it read its TLS files again. Each login
+ * Learners and members without a leader are avoided. Lost connections are reopened, and make it read its TLS files again. Each login
  * reads the password file again.
  */
 public final class EtcdClient implements AutoCloseable {

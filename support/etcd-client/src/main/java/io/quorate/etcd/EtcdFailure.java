@@ -6,7 +6,7 @@ package io.quorate.etcd;
  * <p><b>Threads.</b> Immutable.
  */
 public enum EtcdFailure {
-    /** No member was connected, or the connection broke before the request was sent. Nothing was applied. */
+    /** No voting member was connected, or the connection broke before the request was sent. Nothing was applied. */
     NOT_SENT,
     /** A member refused it, for example for want of rights or of a leader. Nothing was applied. */
     REFUSED,

@@ -6,9 +6,9 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
-import io.quorate.etcd.rpc.MaintenanceGrpc;
-import io.quorate.etcd.rpc.StatusRequest;
-import io.quorate.etcd.rpc.StatusResponse;
+import io.quorate.etcd.rpc.ClusterGrpc;
+import io.quorate.etcd.rpc.MemberListRequest;
+import io.quorate.etcd.rpc.MemberListResponse;
 import io.quorate.internal.net.Hosts;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,6 +41,7 @@ final class EtcdMember {
     private final EtcdListener listener;
     private final AtomicLong nextDialNs = new AtomicLong(System.nanoTime());
     private volatile boolean isAvoided;
+    private volatile boolean isLearner;
 
     // nameResolverFactory is deprecated, but its replacement registers resolvers for the whole process.
     @SuppressWarnings("deprecation")
@@ -55,6 +56,8 @@ final class EtcdMember {
         this.channel = NettyChannelBuilder.forTarget(MemberResolver.TARGET, credentials.ofChannel())
                 .nameResolverFactory(MemberResolver.factory(endpoint, hosts))
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MS)
+                // etcd does not limit its replies, and a transaction may read many large values.
+                .maxInboundMessageSize(Integer.MAX_VALUE)
                 .directExecutor()
                 .disableRetry()
                 .disableServiceConfigLookUp()
@@ -82,8 +85,18 @@ final class EtcdMember {
         return isAvoided;
     }
 
-    void avoid() {
-        isAvoided = true;
+    /** Whether it has said that it is a learner, and nothing else since. */
+    boolean isLearner() {
+        return isLearner;
+    }
+
+    void onRefusal(final Refusal refusal) {
+        if (refusal == Refusal.LEARNER) {
+            isLearner = true;
+        } else if (refusal == Refusal.NO_LEADER) {
+            isLearner = false;
+            isAvoided = true;
+        }
     }
 
     static Metadata headers(final @Nullable String token, final boolean insistsOnLeader) {
@@ -107,18 +120,18 @@ final class EtcdMember {
         new UnaryCall<>(this, end).start(method, request, headers, timeoutNs, false);
     }
 
-    /** Connects, and finds out whether the member has a leader. Any answer will do: some releases tell their status to root only. */
-    void dial(final long timeoutNs, final UnaryCall.End<StatusResponse> end) {
+    /** Connects, and finds out whether the member votes and has a leader. Its status would not do: a learner answers that, and some releases tell it only to root. */
+    void dial(final long timeoutNs, final UnaryCall.End<MemberListResponse> end) {
         new UnaryCall<>(this, end)
                 .start(
-                        MaintenanceGrpc.getStatusMethod(),
-                        StatusRequest.getDefaultInstance(),
+                        ClusterGrpc.getMemberListMethod(),
+                        MemberListRequest.getDefaultInstance(),
                         headers(null, true),
                         timeoutNs,
                         true);
     }
 
-    /** Connects soon, or asks for a leader again. Called for each request that would go here, so it does that only now and then. */
+    /** Connects soon, or asks again whether it can serve. Called for each request that would go here, so it does that only now and then. */
     void recover() {
         final long now = System.nanoTime();
         final long next = nextDialNs.get();
@@ -151,16 +164,20 @@ final class EtcdMember {
         });
     }
 
-    /** A member looks for its leader first, so any other refusal shows that it has one. */
-    private final class Probe implements UnaryCall.End<StatusResponse> {
+    /** A member checks first that it votes and has a leader, so any other refusal shows that it can serve. */
+    private final class Probe implements UnaryCall.End<MemberListResponse> {
         @Override
-        public void onReply(final StatusResponse response) {
+        public void onReply(final MemberListResponse response) {
+            isLearner = false;
             isAvoided = false;
         }
 
         @Override
         public void onFailure(final Failed failed) {
-            if (failed.refusal() != Refusal.NO_LEADER && failed.failure() != EtcdFailure.TIMEOUT) {
+            if (failed.refusal() != Refusal.NO_LEADER
+                    && failed.refusal() != Refusal.LEARNER
+                    && failed.failure() != EtcdFailure.TIMEOUT) {
+                isLearner = false;
                 isAvoided = false;
             }
         }

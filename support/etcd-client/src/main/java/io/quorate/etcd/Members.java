@@ -1,6 +1,6 @@
 package io.quorate.etcd;
 
-import io.quorate.etcd.rpc.StatusResponse;
+import io.quorate.etcd.rpc.MemberListResponse;
 import io.quorate.internal.net.Hosts;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,12 +40,12 @@ final class Members {
                 .toList();
     }
 
-    /** Dials all members. Waits for half of the time at most once one is connected. */
+    /** Dials all members. Waits for half of the time at most once one that votes is connected. */
     void connect(final long limitNs) throws EtcdException, InterruptedException {
         final long deadlineNs = System.nanoTime() + limitNs;
-        final Map<EtcdMember, Answer<StatusResponse>> dials = new LinkedHashMap<>();
+        final Map<EtcdMember, Answer<MemberListResponse>> dials = new LinkedHashMap<>();
         for (final EtcdMember member : all) {
-            final Answer<StatusResponse> dial = new Answer<>();
+            final Answer<MemberListResponse> dial = new Answer<>();
             dials.put(member, dial);
             // An earlier attempt may have failed, after which gRPC pauses.
             member.recover();
@@ -53,7 +53,7 @@ final class Members {
         }
         await(dials.values(), deadlineNs, deadlineNs - limitNs / 2);
         final List<String> causes = new ArrayList<>();
-        for (final Map.Entry<EtcdMember, Answer<StatusResponse>> dial : dials.entrySet()) {
+        for (final Map.Entry<EtcdMember, Answer<MemberListResponse>> dial : dials.entrySet()) {
             final String problem = dial.getValue().problem();
             if (problem != null && !dial.getKey().isReady()) {
                 causes.add(dial.getKey().address() + ": " + problem);
@@ -65,11 +65,11 @@ final class Members {
         }
     }
 
-    private void await(final Collection<Answer<StatusResponse>> dials, final long deadlineNs, final long enoughNs)
+    private void await(final Collection<Answer<MemberListResponse>> dials, final long deadlineNs, final long enoughNs)
             throws InterruptedException {
         while (!dials.stream().allMatch(Answer::hasEnded)) {
             final long now = System.nanoTime();
-            if (now - deadlineNs >= 0 || (now - enoughNs >= 0 && all.stream().anyMatch(EtcdMember::isReady))) {
+            if (now - deadlineNs >= 0 || (now - enoughNs >= 0 && all.stream().anyMatch(member -> member.isReady() && !member.isLearner()))) {
                 return;
             }
             if (Thread.interrupted()) {
@@ -109,11 +109,12 @@ final class Members {
                 continue;
             }
             final boolean isReady = member.isReady();
-            if (isReady && !(needsLeader && member.isAvoided())) {
+            if (isReady && !member.isLearner() && !(needsLeader && member.isAvoided())) {
                 return member;
             }
             member.recover();
-            if (isReady && avoided == null) {
+            // A member without a leader may soon have one, so it comes before a learner.
+            if (isReady && (avoided == null || (avoided.isLearner() && !member.isLearner()))) {
                 avoided = member;
             }
         }

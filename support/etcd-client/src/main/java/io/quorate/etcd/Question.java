@@ -73,6 +73,10 @@ final class Question<Q, R> {
                 members.answered(end.member);
                 return response;
             }
+            if (end.failed.refusal() == Refusal.LEARNER && tried.size() > 1) {
+                // What another member says tells more, and decides whether to wait for an election.
+                continue;
+            }
             last = end.failed;
             if (!mayContinueAfter(last)) {
                 throw new EtcdException(last);

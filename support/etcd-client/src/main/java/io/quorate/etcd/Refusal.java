@@ -6,6 +6,8 @@ import io.grpc.Status;
 enum Refusal {
     /** The request insisted on a leader, and the member has none. It has not looked at the request. */
     NO_LEADER,
+    /** The member is a learner. Its status code is {@code UNAVAILABLE} up to 3.5, and {@code FAILED_PRECONDITION} from 3.6 on. */
+    LEARNER,
     /** The token has expired, was ended by a change of rights, or is missing. */
     BAD_TOKEN,
     NO_RIGHT,
@@ -19,6 +21,9 @@ enum Refusal {
         final String text = String.valueOf(status.getDescription());
         if (text.endsWith("etcdserver: no leader")) {
             return NO_LEADER;
+        }
+        if (text.contains("rpc not supported for learner")) {
+            return LEARNER;
         }
         if (status.getCode() == Status.Code.UNAUTHENTICATED
                 || text.contains("invalid auth token")

@@ -103,11 +103,11 @@ final class UnaryCall<R> extends ClientCall.Listener<R> {
     private Failed refused(final Status status) {
         final Refusal refusal = Refusal.of(status);
         final String text = Texts.of(status);
-        if (refusal == Refusal.NO_LEADER) {
-            member.avoid();
-        }
+        member.onRefusal(refusal);
         return switch (refusal) {
             case NO_LEADER, BAD_TOKEN, NO_RIGHT, NEEDS_NO_LOGIN -> new Failed(EtcdFailure.REFUSED, refusal, text);
+            // Like a member that is down, it says nothing about the request, and another member may take it.
+            case LEARNER -> new Failed(EtcdFailure.NOT_SENT, refusal, "only a learner is connected: " + text);
             case NO_SPACE ->
                 new Failed(
                         EtcdFailure.IN_DOUBT,

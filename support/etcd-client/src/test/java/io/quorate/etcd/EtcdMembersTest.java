@@ -1,5 +1,10 @@
 package io.quorate.etcd;
 
+import io.quorate.etcd.rpc.KVGrpc;
+import io.quorate.etcd.rpc.TxnRequest;
+import io.quorate.etcd.rpc.RangeRequest;
+import io.quorate.etcd.rpc.RequestOp;
+import java.util.Collections;
 import static io.quorate.etcd.EtcdCalls.LIMIT;
 import static io.quorate.etcd.EtcdCalls.OK;
 import static io.quorate.etcd.EtcdCalls.connect;
@@ -83,6 +88,20 @@ class EtcdMembersTest {
 
             assertEquals(EtcdFailure.IN_DOUBT, full.failure());
             assertTrue(full.getMessage().contains("space exceeded"), full.getMessage());
+        }
+    }
+
+    @Test
+    void shouldTakeAReplyWhenItIsLargerThanTheUsualLimitOfGrpc() throws Exception {
+        try (ServerGroup servers = EtcdServers.start(1, folder, "http");
+                EtcdClient client = connect(new EtcdOptions(servers.addresses(), null, null, null))) {
+            put(client, "x".repeat(1 << 20));
+            final RequestOp read = RequestOp.newBuilder()
+                    .setRequestRange(RangeRequest.newBuilder().setKey(EtcdCalls.KEY))
+                    .build();
+            final TxnRequest reads = TxnRequest.newBuilder().addAllSuccess(Collections.nCopies(5, read)).build();
+
+            assertTrue(client.ask(KVGrpc.getTxnMethod(), reads, LIMIT).getSerializedSize() > 5 << 20);
         }
     }
 }

@@ -3,7 +3,8 @@ package io.quorate.target.etcd;
 import io.quorate.etcd.EtcdClient;
 import io.quorate.etcd.EtcdException;
 import io.quorate.etcd.EtcdOptions;
-import io.quorate.etcd.EtcdQuota;
+import io.quorate.etcd.EtcdMetrics;
+import io.quorate.etcd.EtcdFailure;
 import io.quorate.etcd.rpc.ClusterGrpc;
 import io.quorate.etcd.rpc.MaintenanceGrpc;
 import io.quorate.etcd.rpc.Member;
@@ -89,6 +90,11 @@ final class EtcdWatcher implements AutoCloseable {
             watched.add(member);
             member.status().ifPresent(status -> found.add(status.getHeader().getMemberId()));
         }
+        if (found.isEmpty() && statusByLoad().isEmpty()) {
+            noteUnreached(
+                    options.toString(),
+                    "it tells neither its status nor its metrics, so its quota may not be watched: log in as root");
+        }
         try {
             for (final Member listed : ofLoad.ask(
                             ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance(), TIMEOUT)
@@ -138,6 +144,10 @@ final class EtcdWatcher implements AutoCloseable {
         private final EtcdOptions own;
         private final EtcdClient client;
         private boolean isConnected;
+
+        /** Some releases tell their status only to root. Their metrics then stand in for it. */
+        private boolean keepsStatus;
+
         private long dueNs = System.nanoTime();
 
         /** 0 until the first answer. */
@@ -156,6 +166,16 @@ final class EtcdWatcher implements AutoCloseable {
             if (System.nanoTime() - dueNs < 0) {
                 return Optional.empty();
             }
+            final Optional<StatusResponse> asked = keepsStatus ? Optional.empty() : ask();
+            final Optional<StatusResponse> known = keepsStatus ? EtcdMetrics.read(own).status() : asked;
+            if (known.isEmpty()) {
+                keepsStatus = false;
+                dueNs = System.nanoTime() + SKIP_NS;
+            }
+            return known;
+        }
+
+        private Optional<StatusResponse> ask() throws InterruptedException {
             try {
                 if (!isConnected) {
                     client.connect(TIMEOUT);
@@ -164,7 +184,7 @@ final class EtcdWatcher implements AutoCloseable {
                 return Optional.of(
                         client.ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), TIMEOUT));
             } catch (final EtcdException e) {
-                dueNs = System.nanoTime() + SKIP_NS;
+                keepsStatus = e.failure() == EtcdFailure.REFUSED;
                 return Optional.empty();
             }
         }
@@ -173,7 +193,7 @@ final class EtcdWatcher implements AutoCloseable {
             final long file = status.getDbSize();
             if (quotaBytes == 0) {
                 final long guess = file < DEFAULT_QUOTA_BYTES ? DEFAULT_QUOTA_BYTES : Long.MAX_VALUE;
-                quotaBytes = EtcdQuota.of(own).orElse(status.getDbSizeQuota() > 0 ? status.getDbSizeQuota() : guess);
+                quotaBytes = EtcdMetrics.read(own).quota().orElse(status.getDbSizeQuota() > 0 ? status.getDbSizeQuota() : guess);
                 fileReserveBytes = Math.min(Math.max(0, quotaBytes - file) / 2, MAX_RESERVE_BYTES);
             }
             // The quota counts the file. A write may fit into the gaps that a compaction has left, or not.
