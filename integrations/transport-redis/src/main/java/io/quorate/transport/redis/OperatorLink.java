@@ -90,6 +90,9 @@ final class OperatorLink implements RedisListener {
             return future.get(waitNs, TimeUnit.NANOSECONDS);
         } catch (final ExecutionException e) {
             final Throwable cause = e.getCause();
+            if (cause instanceof UnknownScriptException unknown) {
+                throw unknown;
+            }
             throw failure(String.valueOf((cause == null ? e : cause).getMessage()), e);
         } catch (final TimeoutException e) {
             throw failure("no answer", e);
@@ -105,6 +108,15 @@ final class OperatorLink implements RedisListener {
     @Override
     public void onClosed(final RedisFailure failure, final String detail) {
         connected.completeExceptionally(new IOException(detail));
+    }
+
+    /** The server has not run a command, because it does not know the hash of its script. */
+    static final class UnknownScriptException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        UnknownScriptException(final String message) {
+            super(message);
+        }
     }
 
     private static final class Question<T> extends RedisCall {
@@ -123,7 +135,10 @@ final class OperatorLink implements RedisListener {
             missing--;
             try {
                 if (reply.isError()) {
-                    answer.completeExceptionally(new IOException(reply.shown()));
+                    answer.completeExceptionally(
+                            reply.isError("NOSCRIPT")
+                                    ? new UnknownScriptException(reply.shown())
+                                    : new IOException(reply.shown()));
                     return;
                 }
                 final T read = reader.apply(reply);

@@ -55,7 +55,8 @@ final class ScriptText {
         return writer;
     }
 
-    private RespWriter callWithText(final RespWriter writer, final int keys) {
+    /** Begins a call with the script itself, which also makes the server know it; so many keys and the arguments must follow. */
+    RespWriter callWithText(final RespWriter writer, final int keys) {
         return writer.command(3 + keys + arguments).text("EVAL").text(text).text(Integer.toString(keys));
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.transport.redis;
 
+import java.util.function.BiFunction;
 import io.quorate.redis.RespReply;
 import io.quorate.redis.RespWriter;
 import java.io.IOException;
@@ -44,10 +45,6 @@ final class StoreFiller {
             throws IOException, InterruptedException {
         final OperatorLink source = from.link();
         final StoreId store = from.marker().requireStore();
-        for (final StoreFiller filler : fillers) {
-            filler.target.ask(filler.storeScript::load, RespReply::size);
-            filler.target.ask(filler.purgeScript::load, RespReply::size);
-        }
         long copied = 0;
         Page page = new Page(FIRST_PAGE, ByteBuffer.allocate(0));
         do {
@@ -112,12 +109,29 @@ final class StoreFiller {
         }
         final int commands = records.stream().mapToInt(CopiedRecord::commands).sum();
         if (commands > 0) {
-            target.ask(
-                    writer -> records.forEach(record -> record.encode(writer, targetId)),
-                    commands,
-                    StoreFiller::checkStore);
+            store(records, commands);
         }
         return records.size();
+    }
+
+    /** A server may evict a script at any time. A record may be stored twice, so the page is then repeated in a form that cannot fail so. */
+    private void store(final List<CopiedRecord> records, final int commands) throws IOException, InterruptedException {
+        try {
+            send(records, commands, ScriptText::call);
+        } catch (final OperatorLink.UnknownScriptException e) {
+            send(records, commands, (script, writer) -> script.callWithText(writer, ScriptText.KEYS));
+        }
+    }
+
+    private void send(
+            final List<CopiedRecord> records,
+            final int commands,
+            final BiFunction<ScriptText, RespWriter, RespWriter> call)
+            throws IOException, InterruptedException {
+        target.ask(
+                writer -> records.forEach(record -> record.encode(writer, call, targetId)),
+                commands,
+                StoreFiller::checkStore);
     }
 
     private static ByteBuffer readLarge(final OperatorLink source, final StoreId store, final byte[] name)
@@ -148,9 +162,9 @@ final class StoreFiller {
         }
 
         /** What clients would send to bring a server to this state. */
-        void encode(final RespWriter writer, final byte[] id) {
+        void encode(final RespWriter writer, final BiFunction<ScriptText, RespWriter, RespWriter> call, final byte[] id) {
             for (int i = 0; i < Records.purgedCount(record); i++) {
-                key(purgeScript.call(writer), id)
+                key(call.apply(purgeScript, writer), id)
                         .begin(Records.VERSION_BYTES)
                         .part(record, Records.purgedOffset(i), Records.VERSION_BYTES)
                         .end();
@@ -158,7 +172,7 @@ final class StoreFiller {
             if (Records.holdsVersion(record)) {
                 final int valueOffset = Records.valueOffset(record, 0);
                 final int length = record.limit() - valueOffset;
-                key(storeScript.call(writer), id).begin(Records.HEADER_BYTES + length);
+                key(call.apply(storeScript, writer), id).begin(Records.HEADER_BYTES + length);
                 Records.writeHeader(writer, record.getLong(0), record.getLong(Long.BYTES), Records.isTombstone(record));
                 writer.part(record, valueOffset, length).end().text(Records.lastIndex(false));
             }

@@ -105,6 +105,32 @@ class PlainMoveTest {
         cluster.assertEveryKeyWithout(A);
     }
 
+    /** Newer servers evict scripts when other programs send many. A flush does the same on every release. */
+    @Test
+    void shouldCopyEveryKeyWhenTheNewMembersKeepDroppingTheirScripts() throws Exception {
+        found();
+        // Each source then takes many pages.
+        IntStream.of(THREE)
+                .forEach(server ->
+                        cluster.run(server, "EVAL", "for i = 1, 50000 do redis.call('SET', i, i) end return 1", "0"));
+        final AtomicBoolean isMoving = new AtomicBoolean(true);
+        final CompletableFuture<Void> flushes = CompletableFuture.runAsync(() -> {
+            while (isMoving.get()) {
+                cluster.run(D, "SCRIPT", "FLUSH");
+                cluster.run(E, "SCRIPT", "FLUSH");
+            }
+        });
+        try {
+            change(2, FIVE);
+        } finally {
+            isMoving.set(false);
+            flushes.get(1, TimeUnit.MINUTES);
+        }
+
+        assertEquals(3L * KEYS.length, records());
+        cluster.assertEveryKeyWithout(A);
+    }
+
     @Test
     void shouldBringNoDeletedKeyBackWhenFormerReplicasHaveKeptTheirCopies() throws Exception {
         found();
