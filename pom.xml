@@ -116,7 +116,7 @@
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <caffeine.version>3.2.4</caffeine.version>
-    <jackson2.version>2.21.4</jackson2.version>
+    <jackson2.version>2.21.9</jackson2.version>
     <jackson3.version>3.1.8</jackson3.version>
     <jcstress.version>0.16</jcstress.version>
     <jmh.version>1.37</jmh.version>
