@@ -8,7 +8,7 @@ package io.quorate.target;
 public enum Outcome {
     /** It succeeded. */
     OK("ok"),
-    /** The get found nothing, which is a success. Its times are recorded as those of {@link #OK}. */
+    /** The get or update found nothing, which is a success. Its times are recorded as those of {@link #OK}. */
     ABSENT("ok"),
     /** Its deadline passed. A write may have been applied. */
     TIMEOUT("timeout"),

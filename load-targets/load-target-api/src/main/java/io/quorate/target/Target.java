@@ -3,6 +3,7 @@ package io.quorate.target;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,6 +96,19 @@ public interface Target extends AutoCloseable {
     }
 
     /**
+     * Says whether its calls can work on documents, for {@code update} and {@code create} in a mix. False by default.
+     *
+     * <p>A document is a value that gets read and deletes remove, but no put writes. The operations that write it are
+     * linearizable, whatever {@link #promise} says.
+     *
+     * @return true if {@link Call#update} and {@link Call#putIfAbsent} work
+     * @since 0.10.0
+     */
+    default boolean hasDocuments() {
+        return false;
+    }
+
+    /**
      * Creates a call. The engine uses it for one operation after another, and creates one per operation in flight.
      *
      * @param completion receives the end of each operation
@@ -117,6 +131,14 @@ public interface Target extends AutoCloseable {
      * returned.
      */
     interface Call {
+
+        /**
+         * Two values that {@link #update} writes to one key are the same, or differ within so many first bytes. A target
+         * without versions may compare only those.
+         *
+         * @since 0.10.0
+         */
+        int IDENTIFYING_BYTES = 32;
 
         /**
          * Begins a get.
@@ -237,13 +259,41 @@ public interface Target extends AutoCloseable {
         default void unlock(final byte[] key, final long owner) {
             throw new UnsupportedOperationException("this target has no locks");
         }
+
+        /**
+         * Begins to replace a value by a function of it, atomically. If another write comes in between, it tries again
+         * within its one timeout, but never after a write that may have been applied. It passes the value that it has
+         * replaced to {@link Completion#onValue} and ends as {@link Outcome#OK}, or ends as {@link Outcome#ABSENT} if the key
+         * had none. Called only if {@link Target#hasDocuments()}.
+         *
+         * @param key all of it is the key
+         * @param change maps the present value, or null, to the new one. If it returns its argument, nothing need be
+         *     written; otherwise it never returns null. It may be called several times, on any thread, and changes no array
+         * @since 0.10.0
+         */
+        default void update(final byte[] key, final UnaryOperator<byte @Nullable []> change) {
+            throw new UnsupportedOperationException("this target has no documents");
+        }
+
+        /**
+         * Begins to write a value if the key has none. It calls {@link Completion#onPutIfAbsent}, and ends as
+         * {@link Outcome#OK} also if the key had one. Called only if {@link Target#hasDocuments()}.
+         *
+         * @param key all of it is the key
+         * @param value array that starts with the value
+         * @param valueLength length of the value in bytes
+         * @since 0.10.0
+         */
+        default void putIfAbsent(final byte[] key, final byte[] value, final int valueLength) {
+            throw new UnsupportedOperationException("this target has no documents");
+        }
     }
 
     /** Receives the end of a call's operation. */
     interface Completion {
 
         /**
-         * Passes the value that a get has found. Called before {@link #onDone}, on the same thread.
+         * Passes the value that a get has found, or that an update has replaced. Called before {@link #onDone}, on the same thread.
          *
          * @param source buffer with the value, valid during this call
          * @param offset start of the value
@@ -287,6 +337,14 @@ public interface Target extends AutoCloseable {
          * @param acquired false if another owner has the lock
          */
         default void onLock(final boolean acquired) {}
+
+        /**
+         * Passes the result of {@link Call#putIfAbsent}. Called before its {@link #onDone} with {@link Outcome#OK}, on the same thread.
+         *
+         * @param written false if the key had a value
+         * @since 0.10.0
+         */
+        default void onPutIfAbsent(final boolean written) {}
 
         /**
          * Ends the operation. Called exactly once per operation, no later than shortly after {@link TargetConfig#timeout}, on any thread,

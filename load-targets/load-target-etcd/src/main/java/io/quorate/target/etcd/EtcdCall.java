@@ -17,6 +17,8 @@ import io.quorate.etcd.rpc.TxnRequest;
 import io.quorate.etcd.rpc.TxnResponse;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** One operation at a time. Wraps arrays instead of copying them: the client is done with them when its {@code send} returns. */
 final class EtcdCall implements Target.Call {
@@ -69,6 +71,13 @@ final class EtcdCall implements Target.Call {
                     response.getSucceeded());
         }
     };
+    private final EtcdReply<TxnResponse> whenTriedToCreate = new Reply<>() {
+        @Override
+        public void onReply(final TxnResponse response) {
+            completion.onPutIfAbsent(response.getSucceeded());
+            completion.onDone(Outcome.OK, null);
+        }
+    };
 
     /** The prefix and the latest key. */
     private byte[] prefixed;
@@ -98,8 +107,7 @@ final class EtcdCall implements Target.Call {
     public void multiGet(final byte[][] keys, final int count) {
         final TxnRequest.Builder request = TxnRequest.newBuilder();
         for (int i = 0; i < count; i++) {
-            final ByteString name = ByteString.copyFrom(target.prefix()).concat(ByteString.copyFrom(keys[i]));
-            request.addSuccess(RequestOp.newBuilder().setRequestRange(target.range(name)));
+            request.addSuccess(RequestOp.newBuilder().setRequestRange(target.range(prefixedCopy(keys[i]))));
         }
         target.client().send(KVGrpc.getTxnMethod(), request.build(), target.timeoutNs(), whenAllRead);
     }
@@ -134,6 +142,19 @@ final class EtcdCall implements Target.Call {
         target.client().send(KVGrpc.getTxnMethod(), counting(prefixed(key)).build(), target.timeoutNs(), whenCounted);
     }
 
+    @Override
+    public void update(final byte[] key, final UnaryOperator<byte @Nullable []> change) {
+        new EtcdUpdate(target, prefixedCopy(key), change, completion).begin();
+    }
+
+    @Override
+    public void putIfAbsent(final byte[] key, final byte[] value, final int valueLength) {
+        final TxnRequest request = EtcdUpdate.putAtRevision(
+                        prefixed(key), 0, UnsafeByteOperations.unsafeWrap(value, 0, valueLength))
+                .build();
+        target.client().send(KVGrpc.getTxnMethod(), request, target.timeoutNs(), whenTriedToCreate);
+    }
+
     /** The counter is the key's version, which each put raises by 1. So an increment never has to try again. */
     private static TxnRequest.Builder counting(final ByteString name) {
         return TxnRequest.newBuilder()
@@ -142,13 +163,17 @@ final class EtcdCall implements Target.Call {
                 .addSuccess(RequestOp.newBuilder().setRequestRange(linearizable(name)));
     }
 
-    private static RangeRequest linearizable(final ByteString name) {
+    static RangeRequest linearizable(final ByteString name) {
         return RangeRequest.newBuilder().setKey(name).build();
     }
 
     private void endWithCounter(final RangeResponse read, final boolean isChanged) {
         completion.onCounter(read.getKvsCount() == 0 ? 0 : read.getKvs(0).getVersion(), isChanged);
         completion.onDone(Outcome.OK, null);
+    }
+
+    private ByteString prefixedCopy(final byte[] key) {
+        return ByteString.copyFrom(target.prefix()).concat(ByteString.copyFrom(key));
     }
 
     private ByteString prefixed(final byte[] key) {
@@ -161,7 +186,7 @@ final class EtcdCall implements Target.Call {
         return UnsafeByteOperations.unsafeWrap(prefixed, 0, prefixLength + key.length);
     }
 
-    private static Outcome outcome(final EtcdFailure failure) {
+    static Outcome outcome(final EtcdFailure failure) {
         return switch (failure) {
             case NOT_SENT -> Outcome.NOT_SENT;
             case REFUSED -> Outcome.REFUSED;

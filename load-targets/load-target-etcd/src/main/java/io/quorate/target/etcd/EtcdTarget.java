@@ -144,6 +144,11 @@ final class EtcdTarget implements Target {
     }
 
     @Override
+    public boolean hasDocuments() {
+        return true;
+    }
+
+    @Override
     public boolean hasMultiGets() {
         return true;
     }

@@ -8,20 +8,18 @@ import io.quorate.target.Target;
 final class FixedCall extends RedisTargetCall {
     private final RedisLink reader;
     private final RedisLink writer;
-    private final long timeoutNs;
 
     FixedCall(
             final RedisLink reader, final RedisLink writer, final long timeoutNs, final Target.Completion completion) {
-        super(completion);
+        super(timeoutNs, completion);
         this.reader = reader;
         this.writer = writer;
-        this.timeoutNs = timeoutNs;
     }
 
     @Override
-    void route(final byte[] key, final Request request) {
+    void route(final byte[] key, final Request request, final long deadlineNs) {
         final RedisLink link = request == Request.GET ? reader : writer;
-        if (!sendOn(link, System.nanoTime() + timeoutNs)) {
+        if (!sendOn(link, deadlineNs)) {
             end(Outcome.NOT_SENT, link.notConnected());
         }
     }

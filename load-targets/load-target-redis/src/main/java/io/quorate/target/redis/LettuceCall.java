@@ -15,9 +15,11 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One operation at a time, on all servers. */
@@ -25,9 +27,11 @@ final class LettuceCall implements Target.Call {
     private static final String NOT_CONNECTED = "not connected";
 
     private final List<StatefulRedisConnection<byte[], byte[]>> servers;
+    private final long timeoutNs;
     private final Target.Completion completion;
 
-    LettuceCall(final List<StatefulRedisConnection<byte[], byte[]>> servers, final Target.Completion completion) {
+    LettuceCall(final List<StatefulRedisConnection<byte[], byte[]>> servers, final long timeoutNs, final Target.Completion completion) {
+        this.timeoutNs = timeoutNs;
         this.servers = servers;
         this.completion = completion;
     }
@@ -94,6 +98,54 @@ final class LettuceCall implements Target.Call {
         eval(Answer.NOTHING, CounterScripts.UNLOCK, key, owner);
     }
 
+    @Override
+    public void putIfAbsent(final byte[] key, final byte[] value, final int valueLength) {
+        final byte[] ownKey = key.clone();
+        final byte[] ownValue = Arrays.copyOf(value, valueLength);
+        send(Answer.PUT_IF_ABSENT, server -> server.set(ownKey, ownValue, SetArgs.Builder.nx()));
+    }
+
+    @Override
+    public void update(final byte[] key, final UnaryOperator<byte @Nullable []> change) {
+        final Update update = new Update(key, change, timeoutNs, completion);
+        sendStep(update, server -> server.get(update.key()));
+    }
+
+    /** There is only one server. Lettuce gives each command the whole timeout, so the update keeps its own deadline. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the completion hears of the end
+    private void sendStep(
+            final Update update, final Function<RedisAsyncCommands<byte[], byte[]>, RedisFuture<?>> command) {
+        final StatefulRedisConnection<byte[], byte[]> server = servers.get(0);
+        if (!server.isOpen()) {
+            completion.onDone(Outcome.NOT_SENT, NOT_CONNECTED);
+            return;
+        }
+        command.apply(server.async())
+                .toCompletableFuture()
+                .orTimeout(update.deadlineNs() - System.nanoTime(), TimeUnit.NANOSECONDS)
+                .whenComplete((result, thrown) -> {
+                    if (thrown == null) {
+                        onStep(update, result instanceof List<?> one && !one.isEmpty() ? one.get(0) : result);
+                    } else {
+                        completion.onDone(outcome(thrown), text(thrown));
+                    }
+                });
+    }
+
+    private void onStep(final Update update, final @Nullable Object answer) {
+        if (answer instanceof Long) {
+            update.succeed();
+            return;
+        }
+        final byte[][] keys = {update.key()};
+        // Only the type MULTI takes both a number and a value.
+        update.onRead(
+                answer instanceof byte[] present ? present : null,
+                (expectedStart, value) -> sendStep(
+                        update,
+                        server -> server.eval(Update.SCRIPT, ScriptOutputType.MULTI, keys, expectedStart, value)));
+    }
+
     private void eval(final Answer answer, final String script, final byte[] key, final long argument) {
         final byte[][] keys = {key.clone()};
         send(answer, server -> server.eval(script, ScriptOutputType.INTEGER, keys, digitsOf(argument)));
@@ -139,7 +191,7 @@ final class LettuceCall implements Target.Call {
     }
 
     private static Outcome outcome(final Throwable thrown) {
-        if (thrown instanceof RedisCommandTimeoutException) {
+        if (thrown instanceof RedisCommandTimeoutException || thrown instanceof TimeoutException) {
             return Outcome.TIMEOUT;
         }
         if (thrown instanceof RedisCommandExecutionException) {
@@ -181,6 +233,9 @@ final class LettuceCall implements Target.Call {
             }
             if (answer == Answer.VALUES && result instanceof List<?> values) {
                 passValues(values);
+            }
+            if (answer == Answer.PUT_IF_ABSENT) {
+                completion.onPutIfAbsent(result != null);
             }
             if (answer == Answer.LOCK) {
                 completion.onLock(result != null);

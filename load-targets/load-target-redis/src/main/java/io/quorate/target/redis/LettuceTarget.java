@@ -191,6 +191,11 @@ final class LettuceTarget implements Target {
     }
 
     @Override
+    public boolean hasDocuments() {
+        return servers.size() == 1;
+    }
+
+    @Override
     public boolean hasLocks() {
         return servers.size() == 1;
     }
@@ -213,7 +218,7 @@ final class LettuceTarget implements Target {
     @Override
     public Call newCall(final Completion completion) {
         final int number = calls.getAndIncrement() % connections;
-        return new LettuceCall(opened.stream().map(own -> own.get(number)).toList(), completion);
+        return new LettuceCall(opened.stream().map(own -> own.get(number)).toList(), config.timeout().toNanos(), completion);
     }
 
     @Override

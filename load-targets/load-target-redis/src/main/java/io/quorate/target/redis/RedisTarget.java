@@ -225,6 +225,11 @@ final class RedisTarget implements Target {
     }
 
     @Override
+    public boolean hasDocuments() {
+        return true;
+    }
+
+    @Override
     public boolean hasLocks() {
         return true;
     }

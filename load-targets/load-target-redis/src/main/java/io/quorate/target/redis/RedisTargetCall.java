@@ -8,11 +8,12 @@ import io.quorate.redis.RespWriter;
 import io.quorate.target.NodeListener.Request;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation at a time: {@code GET}, {@code MGET}, {@code SET}, {@code DEL}, or a command on a counter. Subclasses know where to send it. Only
- * failures and compare-and-sets allocate.
+ * One operation at a time: {@code GET}, {@code MGET}, {@code SET}, {@code DEL}, or the commands on a counter, a lock or a document. Subclasses know where to send it. Only
+ * failures, compare-and-sets and updates allocate.
  */
 abstract class RedisTargetCall extends RedisCall implements Target.Call {
     private static final byte[] GET = RespWriter.encode(2, "GET");
@@ -27,6 +28,8 @@ abstract class RedisTargetCall extends RedisCall implements Target.Call {
             RespWriter.encode(5, "EVAL", CounterScripts.INCREMENT_IN_WINDOW, "1");
     private static final byte[] LOCK = RespWriter.encode(6, "SET");
     private static final byte[] UNLOCK = RespWriter.encode(5, "EVAL", CounterScripts.UNLOCK, "1");
+    private static final byte[] PUT_IF_ABSENT = RespWriter.encode(4, "SET");
+    private static final byte[] REPLACE = RespWriter.encode(6, "EVAL", Update.SCRIPT, "1");
 
     /** Errors of a server that may take the same command later. */
     private static final String[] BUSY = {"OOM", "BUSY", "LOADING", "MISCONF", "NOREPLICAS", "MASTERDOWN"};
@@ -37,18 +40,23 @@ abstract class RedisTargetCall extends RedisCall implements Target.Call {
     private static final int MAX_DIGITS = 19;
 
     private final Target.Completion completion;
+    private final long timeoutNs;
     private final byte[] digits = new byte[MAX_DIGITS];
     private Answer answer = Answer.NOTHING;
     private int repliesLeft;
     private int position;
     private @Nullable String error;
 
-    RedisTargetCall(final Target.Completion completion) {
+    /** Null unless the operation is an update. */
+    private @Nullable Update update;
+
+    RedisTargetCall(final long timeoutNs, final Target.Completion completion) {
+        this.timeoutNs = timeoutNs;
         this.completion = completion;
     }
 
     /** Sends the command that has just been written, by {@link #sendOn}. */
-    abstract void route(byte[] key, Request request);
+    abstract void route(byte[] key, Request request, long deadlineNs);
 
     @Override
     public void get(final byte[] key) {
@@ -141,6 +149,51 @@ abstract class RedisTargetCall extends RedisCall implements Target.Call {
         send(key, Request.DELETE, 1);
     }
 
+    @Override
+    public void putIfAbsent(final byte[] key, final byte[] value, final int valueLength) {
+        answer = Answer.PUT_IF_ABSENT;
+        newCommand()
+                .encoded(PUT_IF_ABSENT)
+                .argument(key, 0, key.length)
+                .argument(value, 0, valueLength)
+                .text("NX");
+        send(key, Request.PUT, 1);
+    }
+
+    @Override
+    public void update(final byte[] key, final UnaryOperator<byte @Nullable []> change) {
+        answer = Answer.NOTHING;
+        newCommand().encoded(GET).argument(key, 0, key.length);
+        sendStep(new Update(key, change, timeoutNs, completion));
+    }
+
+    /** Even the read goes where writes go, since a replica may be behind. */
+    private void sendStep(final Update current) {
+        update = current;
+        repliesLeft = 1;
+        error = null;
+        route(current.key(), Request.PUT, current.deadlineNs());
+    }
+
+    private void onStep(final Update current, final RespReply reply) {
+        if (reply.kind(0) == Kind.NUMBER) {
+            current.succeed();
+            return;
+        }
+        final byte[] present = reply.kind(0) == Kind.NULL ? null : new byte[reply.length(0)];
+        if (present != null) {
+            reply.buffer().get(reply.offset(0), present);
+        }
+        current.onRead(present, (expectedStart, value) -> {
+            newCommand()
+                    .encoded(REPLACE)
+                    .argument(current.key(), 0, current.key().length)
+                    .argument(expectedStart, 0, expectedStart.length)
+                    .argument(value, 0, value.length);
+            sendStep(current);
+        });
+    }
+
     /** Adds a number of at least 1, without garbage. */
     private RespWriter withNumber(final RespWriter command, final long number) {
         int first = digits.length;
@@ -153,7 +206,8 @@ abstract class RedisTargetCall extends RedisCall implements Target.Call {
     private void send(final byte[] key, final Request request, final int commands) {
         repliesLeft = commands;
         error = null;
-        route(key, request);
+        update = null;
+        route(key, request, System.nanoTime() + timeoutNs);
     }
 
     /** Returns false if the link has no connection: the operation has not ended then. */
@@ -177,6 +231,11 @@ abstract class RedisTargetCall extends RedisCall implements Target.Call {
         }
         if (error != null) {
             end(outcome(error), error);
+        } else if (update != null) {
+            onStep(update, reply);
+        } else if (answer == Answer.PUT_IF_ABSENT) {
+            completion.onPutIfAbsent(reply.kind(0) != Kind.NULL);
+            completion.onDone(Outcome.OK, null);
         } else if (answer == Answer.COUNTER) {
             CounterScripts.report(reply.number(0), completion);
             completion.onDone(Outcome.OK, null);

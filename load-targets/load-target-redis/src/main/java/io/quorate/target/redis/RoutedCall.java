@@ -26,7 +26,6 @@ class RoutedCall extends RedisTargetCall {
     private final Routes routes;
     private final NodeListener listener;
     private final int number;
-    private final long timeoutNs;
     private Request request = Request.GET;
     private @Nullable Member asked;
     private long sentNs;
@@ -40,16 +39,15 @@ class RoutedCall extends RedisTargetCall {
             final int number,
             final long timeoutNs,
             final Target.Completion completion) {
-        super(completion);
+        super(timeoutNs, completion);
         this.routes = routes;
         this.listener = listener;
         this.number = number;
-        this.timeoutNs = timeoutNs;
         this.reads = number;
     }
 
     @Override
-    final void route(final byte[] key, final Request newRequest) {
+    final void route(final byte[] key, final Request newRequest, final long newDeadlineNs) {
         final Routes.Route route = routes.of(key);
         if (route == null) {
             routes.requestRefresh();
@@ -59,7 +57,7 @@ class RoutedCall extends RedisTargetCall {
         request = newRequest;
         redirects = 0;
         sentNs = System.nanoTime();
-        deadlineNs = sentNs + timeoutNs;
+        deadlineNs = newDeadlineNs;
         final Member member = request == Request.GET
                 ? route.readers().get(Math.floorMod(reads++, route.readers().size()))
                 : route.primary();

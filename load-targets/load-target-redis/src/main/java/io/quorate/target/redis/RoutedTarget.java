@@ -146,6 +146,11 @@ final class RoutedTarget implements Target, NodeReporter {
     }
 
     @Override
+    public boolean hasDocuments() {
+        return true;
+    }
+
+    @Override
     public boolean hasLocks() {
         return true;
     }

@@ -399,6 +399,60 @@ public abstract class TargetContract {
         assertEquals(expected, counts);
     }
 
+    // ---- documents
+
+    private List<DocumentCaller> rivalsForANewDocument() throws TargetException, InterruptedException {
+        final Target target = connect(TIMEOUT);
+        assumeTrue(target.hasDocuments(), "this target has no documents");
+        final byte[] key = newKey();
+        return Stream.generate(() -> new DocumentCaller(target, key, TIMEOUT))
+                .limit(RIVALS)
+                .toList();
+    }
+
+    @Test
+    void shouldPassTheReplacedValueWhenADocumentIsUpdated() throws Exception {
+        final DocumentCaller caller = rivalsForANewDocument().get(0);
+        final String longText = "a".repeat(2 * Target.Call.IDENTIFYING_BYTES);
+
+        assertEquals(DocumentCaller.ABSENT, caller.read().await());
+        assertEquals(DocumentCaller.ABSENT, caller.prepend(longText).await());
+        assertEquals(longText, caller.prepend("b").await());
+        assertEquals(DocumentCaller.NOT_WRITTEN, caller.putIfAbsent("c").await());
+        assertEquals("b" + longText, caller.read().await());
+    }
+
+    @Test
+    void shouldLoseNoUpdateWhenUpdatesRace() throws Exception {
+        final List<DocumentCaller> rivals = rivalsForANewDocument();
+        rivals.forEach(rival -> rival.prepend("a"));
+        final Set<String> replaced = new HashSet<>();
+        final Set<String> expected = new HashSet<>();
+        for (final DocumentCaller rival : rivals) {
+            replaced.add(rival.await());
+            expected.add(expected.isEmpty() ? DocumentCaller.ABSENT : "a".repeat(expected.size()));
+        }
+        assertEquals(expected, replaced);
+        assertEquals("a".repeat(RIVALS), rivals.get(0).read().await());
+    }
+
+    @Test
+    void shouldKeepTheOneWinnersValueWhenPutsIfAbsentRace() throws Exception {
+        final List<DocumentCaller> rivals = rivalsForANewDocument();
+        for (int i = 0; i < RIVALS; i++) {
+            rivals.get(i).putIfAbsent("rival " + i);
+        }
+        final Set<String> winners = new HashSet<>();
+        for (int i = 0; i < RIVALS; i++) {
+            final String end = rivals.get(i).await();
+            if (!end.equals(DocumentCaller.NOT_WRITTEN)) {
+                assertEquals(DocumentCaller.WRITTEN, end);
+                winners.add("rival " + i);
+            }
+        }
+        assertEquals(Set.of(rivals.get(0).read().await()), winners);
+    }
+
     // ---- connections
 
     @Test
