@@ -69,7 +69,9 @@ final class Members {
             throws InterruptedException {
         while (!dials.stream().allMatch(Answer::hasEnded)) {
             final long now = System.nanoTime();
-            if (now - deadlineNs >= 0 || (now - enoughNs >= 0 && all.stream().anyMatch(member -> member.isReady() && !member.isLearner()))) {
+            if (now - deadlineNs >= 0
+                    || (now - enoughNs >= 0
+                            && all.stream().anyMatch(member -> member.isReady() && !member.isLearner()))) {
                 return;
             }
             if (Thread.interrupted()) {

@@ -59,8 +59,8 @@ class EtcdLearnerTest {
         assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
         try (ServerGroup voter = EtcdServers.start(1, folder, "http")) {
             EtcdServers.requirePassword(voter.addresses().get(0), "root");
-            final EtcdOptions both =
-                    new EtcdOptions(List.of(startLearner(code), voter.addresses().get(0)), "root", "root", null);
+            final EtcdOptions both = new EtcdOptions(
+                    List.of(startLearner(code), voter.addresses().get(0)), "root", "root", null);
             try (EtcdClient client = connect(both)) {
                 put(client, "written");
                 assertEquals("written", get(client));
@@ -77,7 +77,12 @@ class EtcdLearnerTest {
         isLearner.set(false);
         try (ServerGroup voter = EtcdServers.start(1, folder, "http");
                 EtcdClient client = connect(new EtcdOptions(
-                        List.of(startLearner(Status.Code.UNAVAILABLE), voter.addresses().get(0)), null, null, null))) {
+                        List.of(
+                                startLearner(Status.Code.UNAVAILABLE),
+                                voter.addresses().get(0)),
+                        null,
+                        null,
+                        null))) {
             isLearner.set(true);
 
             put(client, "written");

@@ -1,10 +1,5 @@
 package io.quorate.etcd;
 
-import io.quorate.etcd.rpc.KVGrpc;
-import io.quorate.etcd.rpc.TxnRequest;
-import io.quorate.etcd.rpc.RangeRequest;
-import io.quorate.etcd.rpc.RequestOp;
-import java.util.Collections;
 import static io.quorate.etcd.EtcdCalls.LIMIT;
 import static io.quorate.etcd.EtcdCalls.OK;
 import static io.quorate.etcd.EtcdCalls.connect;
@@ -16,12 +11,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.etcd.rpc.KVGrpc;
+import io.quorate.etcd.rpc.RangeRequest;
+import io.quorate.etcd.rpc.RequestOp;
+import io.quorate.etcd.rpc.TxnRequest;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.ServerGroup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -99,7 +99,9 @@ class EtcdMembersTest {
             final RequestOp read = RequestOp.newBuilder()
                     .setRequestRange(RangeRequest.newBuilder().setKey(EtcdCalls.KEY))
                     .build();
-            final TxnRequest reads = TxnRequest.newBuilder().addAllSuccess(Collections.nCopies(5, read)).build();
+            final TxnRequest reads = TxnRequest.newBuilder()
+                    .addAllSuccess(Collections.nCopies(5, read))
+                    .build();
 
             assertTrue(client.ask(KVGrpc.getTxnMethod(), reads, LIMIT).getSerializedSize() > 5 << 20);
         }

@@ -1,12 +1,12 @@
 package io.quorate.transport.redis;
 
-import java.util.function.BiFunction;
 import io.quorate.redis.RespReply;
 import io.quorate.redis.RespWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /** Copies records into a store. Every command checks the store that it goes to: neither end may lose its data meanwhile. */
@@ -162,7 +162,8 @@ final class StoreFiller {
         }
 
         /** What clients would send to bring a server to this state. */
-        void encode(final RespWriter writer, final BiFunction<ScriptText, RespWriter, RespWriter> call, final byte[] id) {
+        void encode(
+                final RespWriter writer, final BiFunction<ScriptText, RespWriter, RespWriter> call, final byte[] id) {
             for (int i = 0; i < Records.purgedCount(record); i++) {
                 key(call.apply(purgeScript, writer), id)
                         .begin(Records.VERSION_BYTES)

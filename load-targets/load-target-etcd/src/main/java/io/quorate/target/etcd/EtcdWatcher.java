@@ -2,9 +2,9 @@ package io.quorate.target.etcd;
 
 import io.quorate.etcd.EtcdClient;
 import io.quorate.etcd.EtcdException;
-import io.quorate.etcd.EtcdOptions;
-import io.quorate.etcd.EtcdMetrics;
 import io.quorate.etcd.EtcdFailure;
+import io.quorate.etcd.EtcdMetrics;
+import io.quorate.etcd.EtcdOptions;
 import io.quorate.etcd.rpc.ClusterGrpc;
 import io.quorate.etcd.rpc.MaintenanceGrpc;
 import io.quorate.etcd.rpc.Member;
@@ -167,7 +167,8 @@ final class EtcdWatcher implements AutoCloseable {
                 return Optional.empty();
             }
             final Optional<StatusResponse> asked = keepsStatus ? Optional.empty() : ask();
-            final Optional<StatusResponse> known = keepsStatus ? EtcdMetrics.read(own).status() : asked;
+            final Optional<StatusResponse> known =
+                    keepsStatus ? EtcdMetrics.read(own).status() : asked;
             if (known.isEmpty()) {
                 keepsStatus = false;
                 dueNs = System.nanoTime() + SKIP_NS;
@@ -193,7 +194,9 @@ final class EtcdWatcher implements AutoCloseable {
             final long file = status.getDbSize();
             if (quotaBytes == 0) {
                 final long guess = file < DEFAULT_QUOTA_BYTES ? DEFAULT_QUOTA_BYTES : Long.MAX_VALUE;
-                quotaBytes = EtcdMetrics.read(own).quota().orElse(status.getDbSizeQuota() > 0 ? status.getDbSizeQuota() : guess);
+                quotaBytes = EtcdMetrics.read(own)
+                        .quota()
+                        .orElse(status.getDbSizeQuota() > 0 ? status.getDbSizeQuota() : guess);
                 fileReserveBytes = Math.min(Math.max(0, quotaBytes - file) / 2, MAX_RESERVE_BYTES);
             }
             // The quota counts the file. A write may fit into the gaps that a compaction has left, or not.

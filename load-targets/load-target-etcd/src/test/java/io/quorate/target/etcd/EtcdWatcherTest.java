@@ -73,7 +73,9 @@ class EtcdWatcherTest {
         try (from;
                 to) {
             final byte[] buffer = new byte[1 << 16];
-            for (int length = from.getInputStream().read(buffer); length > 0; length = from.getInputStream().read(buffer)) {
+            for (int length = from.getInputStream().read(buffer);
+                    length > 0;
+                    length = from.getInputStream().read(buffer)) {
                 to.getOutputStream()
                         .write(new String(buffer, 0, length, StandardCharsets.ISO_8859_1)
                                 .replace("Maintenance/Status", "Maintenance/Secret")

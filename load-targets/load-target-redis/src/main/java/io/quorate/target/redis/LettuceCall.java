@@ -30,7 +30,10 @@ final class LettuceCall implements Target.Call {
     private final long timeoutNs;
     private final Target.Completion completion;
 
-    LettuceCall(final List<StatefulRedisConnection<byte[], byte[]>> servers, final long timeoutNs, final Target.Completion completion) {
+    LettuceCall(
+            final List<StatefulRedisConnection<byte[], byte[]>> servers,
+            final long timeoutNs,
+            final Target.Completion completion) {
         this.timeoutNs = timeoutNs;
         this.servers = servers;
         this.completion = completion;

@@ -218,7 +218,10 @@ final class LettuceTarget implements Target {
     @Override
     public Call newCall(final Completion completion) {
         final int number = calls.getAndIncrement() % connections;
-        return new LettuceCall(opened.stream().map(own -> own.get(number)).toList(), config.timeout().toNanos(), completion);
+        return new LettuceCall(
+                opened.stream().map(own -> own.get(number)).toList(),
+                config.timeout().toNanos(),
+                completion);
     }
 
     @Override

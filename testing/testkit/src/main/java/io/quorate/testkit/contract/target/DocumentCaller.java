@@ -38,10 +38,8 @@ final class DocumentCaller implements Target.Completion {
     /** Puts a text before the value, where a target may look for changes. */
     DocumentCaller prepend(final String text) {
         final byte[] own = key.clone();
-        call.update(
-                own,
-                present -> (text + (present == null ? "" : new String(present, StandardCharsets.US_ASCII)))
-                        .getBytes(StandardCharsets.US_ASCII));
+        call.update(own, present -> (text + (present == null ? "" : new String(present, StandardCharsets.US_ASCII)))
+                .getBytes(StandardCharsets.US_ASCII));
         Arrays.fill(own, (byte) 'x');
         return this;
     }
@@ -82,7 +80,8 @@ final class DocumentCaller implements Target.Completion {
 
     @Override
     public void onDone(final Outcome outcome, final @Nullable String message) {
-        final String end = told + (outcome == Outcome.OK ? "" : outcome == Outcome.ABSENT ? ABSENT : outcome + ": " + message);
+        final String end =
+                told + (outcome == Outcome.OK ? "" : outcome == Outcome.ABSENT ? ABSENT : outcome + ": " + message);
         told = "";
         ends.add(end);
     }
