@@ -41,7 +41,7 @@ class UsageTest {
                 Arguments.of("--warmup=-1s", "is not a duration"),
                 Arguments.of(
                         "--mix=get=95,scan=5",
-                        "there is no operation \"scan\": use get, put, insert, delete, rmw, mget, cas, increment, lock or limit"),
+                        "there is no operation \"scan\": use get, put, insert, delete, rmw, mget, cas, increment, lock, limit, update or create"),
                 Arguments.of("--keys=0", "--keys=0 must be 1 to"),
                 Arguments.of("--keys=1.5", "is not a whole number"),
                 Arguments.of("--value-size=2049", "--value-size=2049: the length, 2049, must be 0 to 2048"),

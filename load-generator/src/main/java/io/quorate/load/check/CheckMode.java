@@ -23,7 +23,7 @@ public enum CheckMode {
         return label;
     }
 
-    boolean knowsOrder() {
+    public boolean knowsOrder() {
         return this == REGULAR || this == ATOMIC;
     }
 }

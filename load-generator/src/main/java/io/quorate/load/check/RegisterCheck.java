@@ -137,7 +137,7 @@ public final class RegisterCheck implements OperationCheck {
             }
             case PUT -> register.beginPut(number, operation.keyIndex(), operation.ttlMs(), time);
             case DELETE -> register.beginDelete(number, operation.keyIndex(), time);
-            case RMW, MGET, CAS, INCREMENT, LOCK, LIMIT ->
+            case RMW, MGET, CAS, INCREMENT, LOCK, LIMIT, UPDATE, CREATE ->
                 throw new IllegalStateException("a step is a get, a put or a delete");
         }
         return time;

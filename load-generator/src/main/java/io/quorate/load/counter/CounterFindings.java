@@ -37,7 +37,7 @@ public final class CounterFindings {
         this(workload::counterKey, sink, nowNs);
     }
 
-    /** Creates empty findings of locks or limits. */
+    /** Creates empty findings of other keys than counters. */
     public CounterFindings(final IntFunction<byte[]> names, final Consumer<CounterViolation> sink, final long nowNs) {
         this.names = names;
         this.sink = sink;

@@ -3,9 +3,9 @@ package io.quorate.load.counter;
 import java.util.Locale;
 
 /**
- * A result that no linearizable counter can give, with the evidence.
+ * A result that no linearizable counter, lock or document can give, with the evidence.
  *
- * @param number the number that was returned
+ * @param number the number or the revision that was returned
  * @param detail why it cannot be, for people
  * @param endedNs when it was returned, in nanoseconds since the start of the load; negative before it
  */
@@ -24,7 +24,15 @@ public record CounterViolation(Kind kind, String key, long number, String detail
         /** A lock was won while another owner had it. */
         TWO_HOLDERS,
         /** A lock or a limit was there long after its TTL had ended. */
-        UNEXPIRED;
+        UNEXPIRED,
+        /** A document was damaged, or was that of another key. */
+        CORRUPT,
+        /** Two creates of one key have won. */
+        TWO_WINNERS,
+        /** All creates of a new key have lost. */
+        NO_WINNER,
+        /** In the end, a created key did not hold its winner's document. */
+        LOST;
 
         /** {@return the name in tables and files} */
         public String label() {

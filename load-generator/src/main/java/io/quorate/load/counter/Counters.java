@@ -136,6 +136,20 @@ public final class Counters implements OperationCheck {
         return recentChanges.getAndSet((key * KEY_SPREAD + (int) number) & (RECENT_CHANGES - 1), change) == change;
     }
 
+    /** The highest number that a counter has shown. */
+    long known(final int key) {
+        return known.get(key);
+    }
+
+    /** Takes the result of a read during the load. One that is not atomic tells nothing about later reads. */
+    void onRacingRead(final int key, final long before, final long number, final boolean isAtomic, final long nowNs) {
+        if (number < before) {
+            goBack(key, before, number, nowNs);
+        } else if (isAtomic) {
+            known.accumulateAndGet(key, number, Math::max);
+        }
+    }
+
     /** Takes the result of a read, while no change is being sent. */
     void onRead(final int key, final long number, final long nowNs) {
         final long before = known.get(key);

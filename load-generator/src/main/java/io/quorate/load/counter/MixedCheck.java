@@ -45,6 +45,11 @@ record MixedCheck(Set<OperationType> types, OperationCheck own, OperationCheck o
     }
 
     @Override
+    public void onCreate(final PlannedOperation operation, final long token, final boolean isWinner, final long nowNs) {
+        of(operation).onCreate(operation, token, isWinner, nowNs);
+    }
+
+    @Override
     public boolean onLock(
             final PlannedOperation operation, final long token, final boolean isAcquired, final long nowNs) {
         return of(operation).onLock(operation, token, isAcquired, nowNs);

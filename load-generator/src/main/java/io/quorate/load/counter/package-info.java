@@ -1,4 +1,4 @@
-/** The counters of a load, on which {@code cas} and {@code increment} work, and their check. */
+/** The checks of atomic operations: on counters, locks, limits and documents. */
 @NullMarked
 package io.quorate.load.counter;
 

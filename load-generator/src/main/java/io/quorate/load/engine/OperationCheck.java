@@ -35,13 +35,13 @@ public interface OperationCheck {
      */
     long begin(PlannedOperation operation, long nowNs);
 
-    /** {@return whether a put that has begun may be sent} It must not wait. If not, the put ends as unsent. */
+    /** {@return whether the write of a value that has begun may be sent} It must not wait. If not, it ends as unsent. */
     default boolean admitsPut(final PlannedOperation operation) {
         return true;
     }
 
     /**
-     * A get has found a value.
+     * A get has found a value, or an update has replaced one.
      *
      * @param operation as in {@link #begin}
      * @param token what {@link #begin} returned
@@ -96,4 +96,8 @@ public interface OperationCheck {
             final PlannedOperation operation, final long token, final boolean isAcquired, final long nowNs) {
         return isAcquired;
     }
+
+    /** A create has its result, see {@link io.quorate.target.Target.Completion#onPutIfAbsent}. */
+    default void onCreate(
+            final PlannedOperation operation, final long token, final boolean isWinner, final long nowNs) {}
 }

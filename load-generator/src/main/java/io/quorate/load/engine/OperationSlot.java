@@ -113,7 +113,7 @@ final class OperationSlot implements Target.Completion {
             switch (plan.action()) {
                 case GET -> call.get(plan.key());
                 case MGET -> call.multiGet(multiGet.begin(nowNs), plan.parts());
-                case PUT -> put();
+                case PUT, UPDATE, CREATE -> write();
                 case DELETE -> delete();
                 case LOCK -> call.lock(plan.key(), plan.owner(), plan.ttlMs());
                 case LIMIT -> call.incrementInWindow(plan.key(), plan.ttlMs());
@@ -139,9 +139,13 @@ final class OperationSlot implements Target.Completion {
         }
     }
 
-    private void put() {
+    private void write() {
         if (!pool.check().admitsPut(plan)) {
             onDone(Outcome.UNSENT, "a server has no room for it");
+        } else if (plan.type() == OperationType.UPDATE) {
+            call.update(plan.key(), plan.change());
+        } else if (plan.type() == OperationType.CREATE) {
+            call.putIfAbsent(plan.key(), plan.value(), plan.valueLength());
         } else if (plan.ttlMs() == 0 || !hasTtls) {
             call.put(plan.key(), plan.value(), plan.valueLength());
         } else {
@@ -192,6 +196,13 @@ final class OperationSlot implements Target.Completion {
         }
         if (state == UNDER_WAY && pool.check().onLock(plan, token, isAcquired, pool.nanoTime())) {
             plan.unlockNext();
+        }
+    }
+
+    @Override
+    public void onPutIfAbsent(final boolean isWritten) {
+        if (state == UNDER_WAY) {
+            pool.check().onCreate(plan, token, isWritten, pool.nanoTime());
         }
     }
 

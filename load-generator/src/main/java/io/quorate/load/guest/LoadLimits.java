@@ -110,7 +110,7 @@ final class LoadLimits {
                 || Costs.written(workload.valueSizes().max()) > monitor.last().roomBytes()
                 || overwrites != null
                 || workload.replay() != null
-                || workload.mix().hasInserts();
+                || workload.mix().addsKeys();
         return monitor.isGuarding() && mayGrow && workload.mix().writes()
                 ? new WriteCounter(this, keepsHistory ? Integer.MIN_VALUE : workload.keyCount(), overwrites, check)
                 : check;

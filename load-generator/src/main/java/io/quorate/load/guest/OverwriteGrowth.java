@@ -41,7 +41,7 @@ final class OverwriteGrowth {
         this.keysExist = keysExist;
         this.connections = connections;
         this.generators = generators;
-        this.replyBuffers = Stream.of(OperationType.GET, OperationType.MGET, OperationType.RMW)
+        this.replyBuffers = Stream.of(OperationType.GET, OperationType.MGET, OperationType.RMW, OperationType.UPDATE)
                         .anyMatch(workload.mix()::includes)
                 ? 1
                 : 0;

@@ -18,7 +18,12 @@ record WriteCounter(
 
     private static boolean writes(final PlannedOperation operation) {
         final OperationType action = operation.action();
-        return action == OperationType.PUT || !action.isOnValue();
+        return action.writesValue() || !action.isOnValue();
+    }
+
+    /** The key of a create comes after all others. */
+    private static int keyOf(final PlannedOperation operation) {
+        return operation.type() == OperationType.CREATE ? Integer.MAX_VALUE : operation.keyIndex();
     }
 
     private static long bytesOf(final PlannedOperation operation) {
@@ -28,7 +33,7 @@ record WriteCounter(
     @Override
     public long begin(final PlannedOperation operation, final long nowNs) {
         if (writes(operation)) {
-            limits.onWrite(bytesOf(operation), operation.keyIndex() >= firstNewKey);
+            limits.onWrite(bytesOf(operation), keyOf(operation) >= firstNewKey);
         } else if (growth != null && operation.type() == OperationType.DELETE) {
             growth.onWrite(operation.keyIndex(), 0);
         }
@@ -38,17 +43,17 @@ record WriteCounter(
     @Override
     public boolean admitsPut(final PlannedOperation operation) {
         if (growth != null) {
-            growth.onWrite(operation.keyIndex(), operation.valueLength());
+            growth.onWrite(keyOf(operation), operation.valueLength());
         }
         return limits.admitsAtOnce(operation.key().length + operation.valueLength());
     }
 
     @Override
     public void onEnd(final PlannedOperation operation, final long token, final Outcome outcome, final long nowNs) {
-        if (writes(operation) && operation.keyIndex() >= firstNewKey) {
+        if (writes(operation) && keyOf(operation) >= firstNewKey) {
             limits.onAdded(bytesOf(operation), outcome.isSuccess());
         }
-        if (growth != null && operation.action() == OperationType.PUT && outcome.isSuccess()) {
+        if (growth != null && operation.action().writesValue() && outcome.isSuccess()) {
             growth.onAcknowledged(operation.valueLength());
             limits.onStored(bytesOf(operation));
         }
@@ -79,6 +84,11 @@ record WriteCounter(
             final boolean isChanged,
             final long nowNs) {
         check.onCounter(operation, token, number, isChanged, nowNs);
+    }
+
+    @Override
+    public void onCreate(final PlannedOperation operation, final long token, final boolean isWinner, final long nowNs) {
+        check.onCreate(operation, token, isWinner, nowNs);
     }
 
     @Override

@@ -50,7 +50,7 @@ final class Consistency {
             facts.addAll(labelled(check, ""));
             violations += violationsOf(check);
         }
-        final List<String> others = Stream.concat(Stream.of(CounterText.MEMBER), SavedVerdict.EXPIRING.stream())
+        final List<String> others = Stream.concat(Stream.of(CounterText.MEMBER), SavedVerdict.NAMED_CHECKS.stream())
                 .filter(name -> Members.object(run, name).has(VIOLATIONS))
                 .toList();
         for (final String name : others) {

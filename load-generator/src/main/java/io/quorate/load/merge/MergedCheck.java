@@ -47,7 +47,7 @@ final class MergedCheck {
                     count(counters, "applied"), count(counters, "inDoubt"), count(counters, VIOLATIONS)));
         }
 
-        for (final String name : SavedVerdict.EXPIRING) {
+        for (final String name : SavedVerdict.NAMED_CHECKS) {
             final JsonObject sums = MergedJson.sumOf(shards, name);
             final Map<String, Long> counts = new LinkedHashMap<>();
             sums.keySet().forEach(member -> counts.put(member, count(sums, member)));

@@ -105,7 +105,7 @@ final class MergedJson {
             run.put(CheckText.MEMBER, check);
         }
         run.put(Gap.MEMBER, Gap.membersOf(verdict.result().notChecked()));
-        Stream.concat(Stream.of(CounterText.MEMBER), SavedVerdict.EXPIRING.stream())
+        Stream.concat(Stream.of(CounterText.MEMBER), SavedVerdict.NAMED_CHECKS.stream())
                 .filter(name -> !sumOf(shards, name).isEmpty())
                 .forEach(name -> run.put(name, sumOf(shards, name)));
         run.putAll(Remark.membersOf(remarks(shards)));

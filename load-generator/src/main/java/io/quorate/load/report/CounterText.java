@@ -3,7 +3,9 @@ package io.quorate.load.report;
 import io.quorate.load.counter.CounterFindings;
 import io.quorate.load.counter.CounterViolation;
 import io.quorate.load.counter.Counters;
+import io.quorate.load.counter.DocumentCheck;
 import io.quorate.load.counter.ExpiringCheck;
+import io.quorate.load.counter.UpdateCheck;
 import io.quorate.load.workload.OperationType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -86,13 +88,27 @@ public final class CounterText {
         return withExamples(line(check.name(), check.counts(), check.findings().count()), check.findings());
     }
 
+    /** Formats a check of documents as text. */
+    public static List<String> checkLines(final DocumentCheck check, final Map<String, Long> counts) {
+        final CounterFindings findings = check.findings();
+        final List<String> lines = examples(line(check.name(), counts, findings.count()), findings);
+        if (check instanceof UpdateCheck && findings.count() > 0) {
+            lines.add("  if another load updated these documents at the same time, give each its own --key-prefix");
+        }
+        return lines;
+    }
+
     /** {@return the first line of that check, of one run or of all its shards} */
     public static String line(final String name, final Map<String, Long> counts, final long violations) {
         return "check " + name + ": "
                 + counts.entrySet().stream()
-                        .map(count -> String.format(Locale.ROOT, "%,d %s, ", count.getValue(), count.getKey()))
+                        .map(count -> String.format(Locale.ROOT, "%,d %s, ", count.getValue(), wordsOf(count.getKey())))
                         .collect(Collectors.joining())
                 + textOf(violations);
+    }
+
+    private static String wordsOf(final String member) {
+        return member.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);
     }
 
     /** Formats that check as JSON. */
@@ -100,7 +116,8 @@ public final class CounterText {
         return withFindings(check.counts(), check.findings());
     }
 
-    private static Map<String, Object> withFindings(final Map<String, Long> counts, final CounterFindings findings) {
+    /** Formats any check as JSON, from what it has seen and found. */
+    public static Map<String, Object> withFindings(final Map<String, Long> counts, final CounterFindings findings) {
         final Map<String, Object> byKind = new LinkedHashMap<>();
         findings.counts().forEach((kind, count) -> byKind.put(kind.label(), count));
         final Map<String, Object> all = new LinkedHashMap<>(counts);
@@ -113,7 +130,7 @@ public final class CounterText {
         return count == 0 ? "no violations" : String.format(Locale.ROOT, "%,d VIOLATIONS", count);
     }
 
-    private static List<String> withExamples(final String first, final CounterFindings findings) {
+    private static List<String> examples(final String first, final CounterFindings findings) {
         final String kinds = findings.counts().entrySet().stream()
                 .map(kind -> String.format(
                         Locale.ROOT, "%,d %s", kind.getValue(), kind.getKey().label()))
@@ -124,6 +141,11 @@ public final class CounterText {
         if (findings.count() > EXAMPLES) {
             lines.add("  more in " + ViolationLog.FILE);
         }
+        return lines;
+    }
+
+    private static List<String> withExamples(final String first, final CounterFindings findings) {
+        final List<String> lines = examples(first, findings);
         if (findings.counts().keySet().stream().anyMatch(kind -> kind != CounterViolation.Kind.TWO_HOLDERS)) {
             lines.add(
                     "  a counter does not name its writer: if another load ran at the same time, give each its own --key-prefix");
@@ -153,11 +175,13 @@ public final class CounterText {
                 "  %s: %s %s at %.6f s, but %s",
                 violation.kind().label(),
                 violation.key(),
-                violation.kind() == CounterViolation.Kind.TWO_HOLDERS
-                        ? "was won"
-                        : violation.kind() == CounterViolation.Kind.UNEXPIRED
-                                ? "was there"
-                                : "returned " + violation.number(),
+                switch (violation.kind()) {
+                    case TWO_HOLDERS, TWO_WINNERS -> "was won";
+                    case NO_WINNER -> "was refused";
+                    case UNEXPIRED -> "was there";
+                    case CORRUPT, LOST -> "was read";
+                    case BACKWARDS, REPEATED, CONDITION, MISCOUNTED -> "returned " + violation.number();
+                },
                 violation.endedNs() / NS_PER_S,
                 violation.detail());
     }

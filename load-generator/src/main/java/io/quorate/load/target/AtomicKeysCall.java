@@ -1,6 +1,7 @@
 package io.quorate.load.target;
 
 import io.quorate.AsyncAtomicKeys;
+import io.quorate.AtomicValue;
 import io.quorate.error.QuorateException;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
@@ -12,8 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/** One operation after the other on atomic keys: counters, locks, limits, and values that expire. */
+/** One operation after the other on atomic keys: counters, locks, limits, documents, and values that expire. */
 class AtomicKeysCall implements Target.Call {
 
     private final AsyncAtomicKeys keys;
@@ -26,14 +29,28 @@ class AtomicKeysCall implements Target.Call {
 
     @Override
     public void get(final byte[] key) {
-        end(keys.get(key), found -> {
-            final byte[] value = found.bytes();
-            if (value == null) {
-                return Outcome.ABSENT;
-            }
-            completion.onValue(ByteBuffer.wrap(value), 0, value.length);
-            return Outcome.OK;
-        });
+        end(keys.get(key), this::pass);
+    }
+
+    @Override
+    public final void update(final byte[] key, final UnaryOperator<byte @Nullable []> change) {
+        end(keys.update(key, change), result -> pass(result.previous()));
+    }
+
+    private Outcome pass(final AtomicValue found) {
+        final byte[] value = found.bytes();
+        if (value == null) {
+            return Outcome.ABSENT;
+        }
+        completion.onValue(ByteBuffer.wrap(value), 0, value.length);
+        return Outcome.OK;
+    }
+
+    @Override
+    public final void putIfAbsent(final byte[] key, final byte[] value, final int valueLength) {
+        endWith(
+                keys.putIfAbsent(key, Arrays.copyOf(value, valueLength)),
+                result -> completion.onPutIfAbsent(result.applied()));
     }
 
     @Override

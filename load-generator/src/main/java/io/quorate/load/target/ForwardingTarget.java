@@ -59,6 +59,11 @@ public abstract class ForwardingTarget implements Target {
     }
 
     @Override
+    public final boolean hasDocuments() {
+        return inner.hasDocuments();
+    }
+
+    @Override
     public final boolean hasLocks() {
         return inner.hasLocks();
     }

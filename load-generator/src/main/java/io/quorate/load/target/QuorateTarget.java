@@ -191,9 +191,14 @@ public final class QuorateTarget implements Target, ReplicaView {
         return true;
     }
 
-    /** Keeps all values in atomic keys, since only those can expire. Call it before {@link #connect}. */
+    /** Keeps all values in atomic keys, since only those can expire or be documents. Call it before {@link #connect}. */
     public void useAtomicValues() {
         hasAtomicValues = true;
+    }
+
+    @Override
+    public boolean hasDocuments() {
+        return hasAtomicValues;
     }
 
     @Override

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /** Reads the result of a run from its {@code run.json}, of any release. What a release did not record counts as not checked. */
 public final class SavedVerdict {
-    /** The members of the checks of keys that expire. */
-    public static final List<String> EXPIRING = List.of("locks", "limits");
+    /** The members of the checks that consist of counts and violations. */
+    public static final List<String> NAMED_CHECKS = List.of("locks", "limits", "documents", "creates");
 
     /** The member that says why a load was stopped for lack of space. */
     public static final String NO_SPACE = "noSpace";
@@ -39,7 +39,7 @@ public final class SavedVerdict {
         final String status = Members.text(Members.object(run, "verdict"), "status");
         final long violations = sum(check, "violations")
                 + sum(Members.object(run, "counters"), "violations")
-                + EXPIRING.stream()
+                + NAMED_CHECKS.stream()
                         .mapToLong(name -> sum(Members.object(run, name), "violations"))
                         .sum();
         // The merged runs of early releases have only the exit code.

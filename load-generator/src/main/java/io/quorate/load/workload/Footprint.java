@@ -24,14 +24,19 @@ public record Footprint(double keys, double bytes) {
         final PlannedOperation drawn = workload.newOutline();
         double puts = 0;
         double counts = 0;
+        double creates = 0;
         for (int i = 0; i < DRAWS; i++) {
             workload.outline(i, drawn);
-            puts += drawn.type() == OperationType.PUT || drawn.type() == OperationType.RMW ? 1 : 0;
+            puts += drawn.type().writesValue() && drawn.type().isOnValue() ? 1 : 0;
+            creates += drawn.type() == OperationType.CREATE ? 1 : 0;
             counts += drawn.type().isOnCounter() || drawn.type() == OperationType.LIMIT ? 1 : 0;
         }
         final double scale = (double) operations / DRAWS;
         final double inserts = workload.maxKeys(DRAWS) - workload.keyCount();
+        // How far a closed loop creates is unknown. The watch stops it before a server is full.
+        final double created = operations == Long.MAX_VALUE ? 0 : creates * scale;
         final double plain = inserts * scale
+                + created
                 + (isPreloaded && workload.mix().hasPlainKeys()
                         ? workload.keyCount()
                         : Math.min(workload.keyCount(), (puts - inserts) * scale));

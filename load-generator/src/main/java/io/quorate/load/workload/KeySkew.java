@@ -34,7 +34,8 @@ public record KeySkew(long operations, int distinct, double hottestKeyShare, dou
         final PlannedOperation operation = workload.newOutline();
         for (long i = 0; i < operations; i++) {
             workload.outline(i, operation);
-            uses.incrementAndGet(operation.keyIndex());
+            // The drawn key of a create only chooses its shard.
+            uses.incrementAndGet(operation.type() == OperationType.CREATE ? ~(int) i : operation.keyIndex());
         }
         return of(uses, operations, workload.maxKeys(operations));
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * The proportions of the operation types. An insert is a put to a new key. {@code mget} reads 10 keys, and
- * {@code mget:25} reads 25.
+ * {@code mget:25} reads 25. With {@code update} or {@code create}, the values of the load are documents, which gets read.
  *
  * <p><b>Threads.</b> Immutable. <b>Allocation.</b> None in {@link #choose} and {@link #insertsBefore}.
  */
@@ -86,7 +86,12 @@ public final class Mix {
         if (weights.isEmpty() && insertWeight <= 0) {
             throw malformed(text, "no operation has a weight above 0");
         }
-        return new Mix(weights, Math.max(0, insertWeight), mgetKeys);
+        final Mix mix = new Mix(weights, Math.max(0, insertWeight), mgetKeys);
+        if (mix.hasDocuments() && mix.changesPlainKeys()) {
+            throw new IllegalArgumentException("mix=" + text + ": update and create work on documents, which put,"
+                    + " insert, delete and rmw must not change; leave those out, or give them a run of their own");
+        }
+        return mix;
     }
 
     /** The proportions of counted operations. Each keeps a weight, however rare it is. */
@@ -105,7 +110,7 @@ public final class Mix {
         throw malformed(
                 text,
                 "there is no operation \"" + label
-                        + "\": use get, put, insert, delete, rmw, mget, cas, increment, lock or limit");
+                        + "\": use get, put, insert, delete, rmw, mget, cas, increment, lock, limit, update or create");
     }
 
     private static int weight(final String text, final String label, final String digits) {
@@ -186,7 +191,17 @@ public final class Mix {
         return included().stream().anyMatch(OperationType::isOnCounter);
     }
 
-    /** {@return whether some operations work on plain keys} */
+    /** {@return whether some operations write documents} */
+    public boolean hasDocuments() {
+        return includes(OperationType.UPDATE) || includes(OperationType.CREATE);
+    }
+
+    /** {@return whether the number of keys grows as long as the load lasts} */
+    public boolean addsKeys() {
+        return hasInserts() || includes(OperationType.CREATE);
+    }
+
+    /** {@return whether some operations work on the keys that a preload writes: plain keys, or documents in their place} */
     public boolean hasPlainKeys() {
         return included().stream().anyMatch(OperationType::isOnValue);
     }
@@ -200,6 +215,11 @@ public final class Mix {
     @Override
     public String toString() {
         return text;
+    }
+
+    /** {@return whether it changes keys that a preload writes} */
+    public boolean changesValues() {
+        return changesPlainKeys() || includes(OperationType.UPDATE);
     }
 
     /** {@return whether it puts or deletes} */

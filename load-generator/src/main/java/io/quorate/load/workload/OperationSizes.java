@@ -44,7 +44,7 @@ public record OperationSizes(
     /** Draws the first of so many operations. {@code found} has the lengths of stored values that the load may read, but has not written. */
     public static OperationSizes of(final Workload workload, final long operations, final IntSummaryStatistics found) {
         final int key = workload.keySize();
-        if (!workload.mix().hasPlainKeys()) {
+        if (!workload.mix().hasPlainKeys() && !workload.mix().hasDocuments()) {
             final Values small = new Values(key, Amount.NONE);
             return new OperationSizes(key, key, key, Amount.ofDrawn(1, 1), small, small);
         }

@@ -25,10 +25,14 @@ public enum OperationType {
     /** Tries to take a lock, and frees it if it has won. */
     LOCK,
     /** Adds 1 to a counter that expires, as a rate limit does. */
-    LIMIT;
+    LIMIT,
+    /** Replaces a document atomically by its next revision. */
+    UPDATE,
+    /** Writes a new document if its key has none. */
+    CREATE;
 
     /** How many types there are. */
-    public static final int COUNT = 9;
+    public static final int COUNT = 11;
 
     private final String label = name().toLowerCase(Locale.ROOT);
 
@@ -52,13 +56,18 @@ public enum OperationType {
         return label;
     }
 
+    /** {@return whether it writes a value of {@code --value-size}} */
+    public boolean writesValue() {
+        return this == PUT || this == RMW || this == UPDATE || this == CREATE;
+    }
+
     /** {@return whether it works on a counter, whose key no other type uses} */
     public boolean isOnCounter() {
         return this == CAS || this == INCREMENT;
     }
 
-    /** {@return whether it reads or writes the values of the load} */
+    /** {@return whether it reads or writes the values of the load} A create has keys of its own. */
     public boolean isOnValue() {
-        return !isOnCounter() && this != LOCK && this != LIMIT;
+        return !isOnCounter() && this != LOCK && this != LIMIT && this != CREATE;
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.load.trace.TraceKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,7 @@ public final class PlannedOperation {
     private int valueLength;
     private long ttlMs;
     private long owner;
+    private UnaryOperator<byte @Nullable []> change = present -> present;
 
     /** What follows the present request, or null. */
     private @Nullable OperationType next;
@@ -79,6 +81,15 @@ public final class PlannedOperation {
     /** {@return the number by which a lock knows its holder} */
     public long owner() {
         return owner;
+    }
+
+    void changeBy(final UnaryOperator<byte @Nullable []> newChange) {
+        change = newChange;
+    }
+
+    /** {@return what an update makes of the present value} */
+    public UnaryOperator<byte @Nullable []> change() {
+        return change;
     }
 
     /** Makes the next step free the lock that it has won. */

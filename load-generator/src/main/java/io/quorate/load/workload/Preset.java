@@ -41,7 +41,13 @@ public record Preset(
                     ValueSizes.fixed(1_000),
                     Duration.ofMinutes(30)),
             new Preset("rate-limits", Mix.parse("limit=100"), KeyChoice.parse("zipf:0.99")),
-            new Preset("locks", Mix.parse("lock=100"), KeyChoice.UNIFORM));
+            new Preset("locks", Mix.parse("lock=100"), KeyChoice.UNIFORM),
+            new Preset(
+                    "documents",
+                    Mix.parse("get=70,update=20,create=10"),
+                    KeyChoice.UNIFORM,
+                    ValueSizes.fixed(1_000),
+                    null));
 
     /**
      * Creates a workload that leaves the size of values open.
@@ -91,7 +97,7 @@ public record Preset(
 
     /** {@return whether a file of that name comes first, as it did in releases without the preset} */
     public static boolean yieldsToFile(final String text) {
-        return List.of("sessions", "rate-limits", "locks").contains(text);
+        return List.of("sessions", "rate-limits", "locks", "documents").contains(text);
     }
 
     /** {@return the TTL of the preset of that name; zero if there is none} */

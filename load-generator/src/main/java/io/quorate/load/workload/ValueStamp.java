@@ -135,6 +135,11 @@ public final class ValueStamp {
         return run;
     }
 
+    /** Whether the value last read, of at least {@value #BYTES} bytes, begins as those of a run do, even if it is damaged. */
+    boolean beginsAsOf(final int someRun) {
+        return head[0] == 'v' && number(RUN_AT, WRITE_AT) == someRun;
+    }
+
     /** {@return the write id of the operation that wrote the value last read} */
     public long writeId() {
         return writeId;
@@ -145,7 +150,8 @@ public final class ValueStamp {
         return keyIndex;
     }
 
-    private static void digits(final byte[] into, final int from, final int to, final long number) {
+    /** Writes the lowest bits of a number, six to a byte. */
+    static void digits(final byte[] into, final int from, final int to, final long number) {
         long rest = number;
         for (int i = to - 1; i >= from; i--) {
             into[i] = DIGITS[(int) rest & MASK];

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Determines the type, key and value of each operation of a load.
  *
  * <p><b>Threads.</b> Immutable; any number of threads, each with a {@link PlannedOperation} of its own. <b>Units.</b> Bytes.
- * <b>Allocation.</b> None in {@link #plan}. <b>Errors.</b> {@link IllegalArgumentException} when it is built, which names the value, the
+ * <b>Allocation.</b> None in {@link #plan}, except for updates. <b>Errors.</b> {@link IllegalArgumentException} when it is built, which names the value, the
  * limit and the fix.
  *
  * <p><b>Guarantee.</b> A pure function of the seed and the operation's index: two runs with one seed do the same to the same keys. A value of
@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Inserts.</b> Operations that insert take the keys from {@link #keyCount} on, one after the other. They are spread evenly (of any
  * number of consecutive operations, their share does so, give or take one), so that their number before any operation has a closed form.
+ *
+ * <p><b>Documents.</b> With updates or creates, the values of the load are {@link Documents}, under keys of another name. The key of a
+ * create is not drawn: it has the run's number and one that is counted at the send, so it is new in any warm-up, shard or repetition.
  */
 public final class Workload {
 
@@ -34,6 +37,14 @@ public final class Workload {
 
     private static final String LOCK_PREFIX = "lock-";
     private static final String LIMIT_PREFIX = "limit";
+    private static final String DOCUMENT_PREFIX = "docs-";
+    private static final String CREATED_PREFIX = "made-";
+
+    /** Of six bits each, for the run and the number in a created key. */
+    private static final int RUN_DIGITS = 4;
+
+    private static final int CREATED_DIGITS = 6;
+    private static final int CREATED_KEY_SIZE = CREATED_PREFIX.length() + RUN_DIGITS + CREATED_DIGITS;
     private static final long DEFAULT_WINDOW_MS = 10_000;
 
     /** Scripts of Redis hold no more without loss. */
@@ -63,6 +74,8 @@ public final class Workload {
     /** By the ordinal of the type. */
     private final byte[][] prefixes;
 
+    private final Documents documents;
+    private final int leastValueBytes;
     private final int mgetKeys;
     private final long ttlMs;
     private final @Nullable Replay replay;
@@ -93,10 +106,13 @@ public final class Workload {
                 builder.valueSizes == null ? ValueSizes.fixed(Builder.DEFAULT_VALUE_BYTES) : builder.valueSizes;
         this.valueText = new ValueText(builder.seed, builder.compressible);
         this.keySize = builder.keyPrefix.length() + builder.keySize;
-        this.plainPrefix = (builder.keyPrefix + KEY_PREFIX).getBytes(StandardCharsets.US_ASCII);
         this.prefixes = Arrays.stream(OperationType.values())
-                .map(type -> (builder.keyPrefix + prefixOf(type)).getBytes(StandardCharsets.US_ASCII))
+                .map(type -> (builder.keyPrefix + prefixOf(type, mix)).getBytes(StandardCharsets.US_ASCII))
                 .toArray(byte[][]::new);
+        this.plainPrefix = prefixes[OperationType.GET.ordinal()];
+        this.documents = new Documents(runNumber);
+        // A document without a stamp would forget its revision.
+        this.leastValueBytes = mix.hasDocuments() ? ValueStamp.BYTES : 0;
         this.mgetKeys = mix.maxKeysAtOnce();
         this.ttlMs = builder.ttlMs;
         this.replay = builder.replay;
@@ -119,6 +135,8 @@ public final class Workload {
         this.keySize = other.keySize;
         this.plainPrefix = other.plainPrefix;
         this.prefixes = other.prefixes;
+        this.documents = other.documents;
+        this.leastValueBytes = other.leastValueBytes;
         this.mgetKeys = other.mgetKeys;
         this.ttlMs = other.ttlMs;
         this.replay = other.replay;
@@ -128,9 +146,10 @@ public final class Workload {
         this.isWarming = isWarming;
     }
 
-    private static String prefixOf(final OperationType type) {
+    private static String prefixOf(final OperationType type, final Mix mix) {
         return switch (type) {
-            case GET, PUT, DELETE, RMW, MGET -> KEY_PREFIX;
+            case GET, PUT, DELETE, RMW, MGET, UPDATE -> mix.hasDocuments() ? DOCUMENT_PREFIX : KEY_PREFIX;
+            case CREATE -> CREATED_PREFIX;
             case CAS, INCREMENT -> COUNTER_PREFIX;
             case LOCK -> LOCK_PREFIX;
             case LIMIT -> LIMIT_PREFIX;
@@ -272,8 +291,9 @@ public final class Workload {
     }
 
     int valueLength(final long draw, final OperationType type) {
-        final boolean writes = type == OperationType.PUT || type == OperationType.RMW;
-        return writes ? valueSizes.of(Draws.bits(mixedSeed, draw, Draws.SIZE)) : 0;
+        return type.writesValue()
+                ? Math.max(leastValueBytes, valueSizes.of(Draws.bits(mixedSeed, draw, Draws.SIZE)))
+                : 0;
     }
 
     /** {@return the length of the value that the preload gives a key} */
@@ -291,6 +311,32 @@ public final class Workload {
             writeKey(plainPrefix, into.part(i).keyIndex(), into.part(i).key());
         }
         fillValue(into);
+        if (into.type() == OperationType.UPDATE) {
+            into.changeBy(documents.changeOf(into));
+        }
+    }
+
+    /** Gives a filled create its key: the one with this number among those that the run creates. */
+    public void nameCreated(final long number, final PlannedOperation create) {
+        writeCreatedKey(runNumber, number, create.key());
+    }
+
+    /** {@return the key with this number among those that a run creates} */
+    public byte[] createdKey(final int run, final long number) {
+        final byte[] key = keyOf(OperationType.CREATE, 0);
+        writeCreatedKey(run, number, key);
+        return key;
+    }
+
+    private void writeCreatedKey(final int run, final long number, final byte[] into) {
+        final int runAt = prefixes[OperationType.CREATE.ordinal()].length;
+        ValueStamp.digits(into, runAt, runAt + RUN_DIGITS, run);
+        ValueStamp.digits(into, runAt + RUN_DIGITS, into.length, number);
+    }
+
+    /** {@return what its documents hold} */
+    public Documents documents() {
+        return documents;
     }
 
     void fillValue(final PlannedOperation into) {
@@ -448,6 +494,11 @@ public final class Workload {
     /** {@return how long the values live that the load writes, in milliseconds; 0 if they do not expire} */
     public long ttlMs() {
         return ttlMs;
+    }
+
+    /** {@return whether Quorate keeps its values in atomic keys} Only those can expire, or be updated atomically. */
+    public boolean hasAtomicValues() {
+        return ttlMs > 0 || mix.hasDocuments();
     }
 
     /** {@return whether some values of the load expire} */
@@ -619,6 +670,20 @@ public final class Workload {
             return new Workload(this);
         }
 
+        private void checkDocuments() {
+            if (ttlMs > 0) {
+                throw new IllegalArgumentException("ttl with update or create: documents do not expire; leave it out");
+            }
+            if (valueSizes != null && valueSizes.max() < ValueStamp.BYTES) {
+                throw new IllegalArgumentException("value-size=" + valueSizes + " must be at least " + ValueStamp.BYTES
+                        + " with update or create: a document holds its revision and a checksum");
+            }
+            if (mix.includes(OperationType.CREATE) && keySize < CREATED_KEY_SIZE) {
+                throw new IllegalArgumentException("key-size=" + keySize + " must be at least " + CREATED_KEY_SIZE
+                        + " with create: a new key holds the run's number and its own");
+            }
+        }
+
         private void check() {
             if (keyCount < 1) {
                 throw new IllegalArgumentException("keys=" + keyCount + " must be at least 1");
@@ -628,6 +693,9 @@ public final class Workload {
             }
             if (!(compressible >= 0 && compressible <= 1)) {
                 throw new IllegalArgumentException("compressible=" + compressible + " must be 0 to 1");
+            }
+            if (mix.hasDocuments()) {
+                checkDocuments();
             }
             final int digits = mix.hasInserts()
                     ? MAX_KEY_DIGITS

@@ -44,6 +44,9 @@ public final class MemoryProvider implements TargetProvider {
         if (config.text(FLAW).startsWith("failover")) {
             return new FailoverTarget(config);
         }
+        if (config.text(FLAW).startsWith(DocumentStore.FLAW)) {
+            return new DocumentStore(config);
+        }
         if (!List.of("none", "forgets", "stale", "nodeletes").contains(config.text(FLAW))) {
             throw new IllegalArgumentException(
                     "flaw=" + config.text(FLAW) + " must be none, forgets, stale or nodeletes");

@@ -61,7 +61,7 @@ class MixTest {
                 "get=1,get=2|get is given twice",
                 "insert=0,insert=2|insert is given twice",
                 "insert=-1|the weight of insert must be 0 to 1000000",
-                "get=95,scan=5|use get, put, insert, delete, rmw, mget, cas, increment, lock or limit",
+                "get=95,scan=5|use get, put, insert, delete, rmw, mget, cas, increment, lock, limit, update or create",
                 "get=x|not a whole number",
                 "get=-1|must be 0 to 1000000",
                 "get=0,put=0|no operation has a weight above 0",

@@ -74,7 +74,7 @@ class PresetTest {
         final var error = assertThrows(IllegalArgumentException.class, () -> Preset.parse(text));
         assertEquals(
                 "workload=" + text + ": " + problem
-                        + "; use ycsb-a, ycsb-b, ycsb-c, ycsb-d, ycsb-f, read, write, sessions, rate-limits, locks or mix:get=95,put=5",
+                        + "; use ycsb-a, ycsb-b, ycsb-c, ycsb-d, ycsb-f, read, write, sessions, rate-limits, locks, documents or mix:get=95,put=5",
                 error.getMessage());
         assertThrows(IllegalArgumentException.class, () -> Preset.parse("mix:get"));
     }

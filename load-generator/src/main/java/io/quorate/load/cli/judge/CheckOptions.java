@@ -58,9 +58,11 @@ public final class CheckOptions {
         if (promise == null) {
             return mode == null ? null : mode.label();
         }
-        // With a TTL, Quorate's values are atomic keys.
+        // With a TTL or documents, Quorate's values are atomic keys.
         final CheckMode chosen = mode(
-                workload, promise != Promise.NONE && workload.ttlMs() > 0 ? Promise.LINEARIZABLE : promise, target);
+                workload,
+                promise != Promise.NONE && workload.hasAtomicValues() ? Promise.LINEARIZABLE : promise,
+                target);
         return promise == Promise.NONE ? null : chosen.label();
     }
 

@@ -92,6 +92,7 @@ public final class LoadChecks {
     private final int followedKeys;
     private final @Nullable RegisterCheck values;
     private final @Nullable RunCounters counters;
+    private final @Nullable RunDocuments documents;
 
     /** They also shape the load, so they run even where they may not judge. */
     private final List<ExpiringCheck> expiring;
@@ -113,7 +114,8 @@ public final class LoadChecks {
         this.plan = plan;
         this.events = events;
         this.followedKeys = followedKeys;
-        this.values = workload.mix().hasPlainKeys()
+        this.documents = workload.mix().hasDocuments() ? new RunDocuments(session, workload, mode, log) : null;
+        this.values = workload.mix().hasPlainKeys() && documents == null
                 ? CheckOptions.create(mode, workload, followedKeys, target.promise(), log, System.nanoTime())
                 : null;
         if (values != null && plan.clients() > 1) {
@@ -130,7 +132,7 @@ public final class LoadChecks {
         this.expiring =
                 ExpiringCheck.of(workload, mayJudge ? log::acceptOfCounter : violation -> {}, System.nanoTime());
         this.judging = mayJudge ? expiring : List.of();
-        this.losses = new LossCount(session, plan, mode, values, counters, judging);
+        this.losses = new LossCount(session, plan, mode, values, counters, documents, judging);
     }
 
     /** Learns what the keys hold. With commands, a value of another run may come from a snapshot. */
@@ -138,6 +140,9 @@ public final class LoadChecks {
         if (values != null) {
             values.followsAfter(start.earlier(), () -> commands.isEmpty() && events.isSteady());
             tellFirstValues(values, start, System.nanoTime());
+        }
+        if (documents != null && start.preload() != null) {
+            documents.preloaded();
         }
         if (counters != null) {
             session.learnCounters(
@@ -168,6 +173,9 @@ public final class LoadChecks {
     /** {@return what an engine tells of its operations} */
     public OperationCheck ofOperations() {
         OperationCheck all = values == null ? OperationCheck.NONE : values;
+        if (documents != null) {
+            all = documents.beside(all);
+        }
         for (final ExpiringCheck each : expiring) {
             all = each.beside(all);
         }
@@ -182,6 +190,9 @@ public final class LoadChecks {
         if (counters != null) {
             counters.loadBegins(nowNs);
         }
+        if (documents != null) {
+            documents.loadBegins(nowNs);
+        }
         judging.forEach(each -> each.findings().loadBegins(nowNs));
     }
 
@@ -189,6 +200,7 @@ public final class LoadChecks {
     public long violations() {
         return (values == null ? 0 : values.summary().violationCount())
                 + (counters == null ? 0 : counters.violations())
+                + (documents == null ? 0 : documents.violations())
                 + judging.stream().mapToLong(each -> each.findings().count()).sum();
     }
 
@@ -208,6 +220,9 @@ public final class LoadChecks {
         final List<String> lines = new ArrayList<>();
         final List<Remark> remarks = new ArrayList<>(RemarkKind.FAILED_CONDITIONS.ofEach(
                 CounterText.conditionLines(seen.failedConditions(), seen.answeredConditions())));
+        if (documents != null) {
+            documents.finish(sections, lines);
+        }
         final Failover failover = failover(seen);
         remarks.addAll(session.watch().finish());
         sections.put(ServerWatch.MEMBER, session.watch().members());
@@ -232,6 +247,9 @@ public final class LoadChecks {
             verdict = verdict.with(
                     Trouble.VIOLATIONS,
                     counters.finish(sections, seen.answeredConditions(), seen.failedConditions(), lines));
+        }
+        if (documents != null) {
+            verdict = verdict.with(Trouble.VIOLATIONS, documents.violations());
         }
         for (final ExpiringCheck each : judging) {
             verdict = verdict.with(Trouble.VIOLATIONS, each.findings().count());

@@ -18,6 +18,7 @@ import io.quorate.load.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ final class LossCount {
     private final CheckMode mode;
     private final @Nullable RegisterCheck check;
     private final @Nullable RunCounters counters;
+    private final @Nullable RunDocuments documents;
     private final List<ExpiringCheck> expiring;
     private int keysReadBack;
 
@@ -44,7 +46,9 @@ final class LossCount {
             final CheckMode mode,
             final @Nullable RegisterCheck check,
             final @Nullable RunCounters counters,
+            final @Nullable RunDocuments documents,
             final List<ExpiringCheck> expiring) {
+        this.documents = documents;
         this.expiring = expiring;
         this.session = session;
         this.plan = plan;
@@ -65,12 +69,14 @@ final class LossCount {
     /** What reads have found so far. */
     LostWrites found() {
         final LostWrites plain = check == null ? new LostWrites(0, 0, 0) : check.lostWrites();
+        final LostWrites ofDocuments = documents == null ? new LostWrites(0, 0, 0) : documents.lost();
         return new LostWrites(
                 plain.missing()
+                        + ofDocuments.missing()
                         + expiring.stream()
                                 .mapToLong(each -> each.findings().undone())
                                 .sum(),
-                plain.old(),
+                plain.old() + ofDocuments.old(),
                 counters == null ? 0 : counters.undone());
     }
 
@@ -82,6 +88,7 @@ final class LossCount {
         final List<Gap> gaps = gaps();
         if ((check != null && seesLostValues() && check.summary().reads() > 0)
                 || (counters != null && counters.isChecked())
+                || (documents != null && documents.isChecked())
                 || !expiring.isEmpty()) {
             return new Failover.Counted(found(), keysReadBack, unread, !gaps.isEmpty());
         }
@@ -106,6 +113,9 @@ final class LossCount {
         }
         if (counters != null) {
             gaps.addAll(counters.gaps());
+        }
+        if (documents != null) {
+            gaps.addAll(documents.gaps());
         }
         expiring.forEach(each -> gaps.addAll(each.gaps()));
         if (expiring.isEmpty()
@@ -139,22 +149,35 @@ final class LossCount {
 
     private void readBack(final ReadBack judge) throws InterruptedException {
         final KeyReader reader = session.keyReader(plan.workload(), KeyReader.judgedBy(judge));
-        final long endNs = System.nanoTime() + LIMIT.toNanos();
-        final boolean isAnswered = reader.run(
+        unread = readWithinLimit(
+                session,
+                reader,
                 judge.settings().keyCount(),
                 key -> judge.isWritten(key) && Workload.owner(key, plan.shards()) == plan.shard(),
-                () -> session.interruption().isRequested() || System.nanoTime() - endNs > 0);
+                "; quorate verify reads all");
         keysReadBack = reader.read();
+    }
+
+    /** Reads the chosen keys. Returns why not all were read, with the advice if the time was too short; or null. */
+    static @Nullable String readWithinLimit(
+            final LoadSession session,
+            final KeyReader reader,
+            final int keys,
+            final IntPredicate isChosen,
+            final String advice)
+            throws InterruptedException {
+        final long endNs = System.nanoTime() + LIMIT.toNanos();
+        final boolean isAnswered =
+                reader.run(keys, isChosen, () -> session.interruption().isRequested() || System.nanoTime() - endNs > 0);
         if (session.interruption().isRequested()) {
-            unread = "the run was interrupted";
-        } else if (reader.firstProblem() != null) {
-            unread = reader.firstProblem();
-        } else if (!isAnswered) {
-            unread = "a read did not end";
-        } else {
-            unread = System.nanoTime() - endNs > 0
-                    ? "the read-back ends after " + LIMIT.toSeconds() + " s; quorate verify reads all"
-                    : null;
+            return "the run was interrupted";
         }
+        if (reader.firstProblem() != null) {
+            return reader.firstProblem();
+        }
+        if (!isAnswered) {
+            return "a read did not end";
+        }
+        return System.nanoTime() - endNs > 0 ? "the read-back ends after " + LIMIT.toSeconds() + " s" + advice : null;
     }
 }

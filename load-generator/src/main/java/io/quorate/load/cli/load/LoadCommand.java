@@ -180,6 +180,12 @@ public final class LoadCommand implements Callable<Integer> {
         final Capabilities limits = TargetRules.limits(client, name);
         final Workload workload = keySpace.workload(
                 limits.maxKeyBytes(), limits.maxValueBytes(), Workload.loadRunNumber(keySpace.seed()), builder -> {});
+        if (workload.mix().hasDocuments()) {
+            throw new UsageError(
+                    spec,
+                    "--workload with update or create: quorate load writes no documents: use quorate run, which"
+                            + " writes them first, and --no-preload for later runs");
+        }
         final Map<String, Object> resolved = resolved(name);
         if (config.isPrinted(resolved)) {
             return ExitCode.OK;

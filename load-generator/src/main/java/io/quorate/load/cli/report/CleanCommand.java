@@ -7,6 +7,7 @@ import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.config.LaterOptions;
+import io.quorate.load.counter.CreateCheck;
 import io.quorate.load.file.FileNames;
 import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.recorded.Members;
@@ -18,6 +19,7 @@ import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Preset;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.ValueSizes;
+import io.quorate.load.workload.ValueStamp;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Target;
 import java.io.IOException;
@@ -32,6 +34,7 @@ import java.util.concurrent.Callable;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -102,7 +105,7 @@ public final class CleanCommand implements Callable<Integer> {
         }
     }
 
-    private IntPredicate ownRuns(final SavedRun saved) {
+    private static Set<Integer> runNumbers(final SavedRun saved) {
         final Set<Integer> numbers = new HashSet<>();
         if (saved.json().has("writtenBelow")) {
             numbers.add(Workload.loadRunNumber(Long.parseLong(String.valueOf(saved.option("seed")))));
@@ -111,6 +114,11 @@ public final class CleanCommand implements Callable<Integer> {
                 .flatMap(part -> Stream.of(Members.object(part, "target"), Members.object(part, "load")))
                 .flatMap(member -> Stream.ofNullable(Members.number(member, "runNumber")))
                 .forEach(number -> numbers.add(number.intValue()));
+        return numbers;
+    }
+
+    private IntPredicate ownRuns(final SavedRun saved) {
+        final Set<Integer> numbers = runNumbers(saved);
         if (numbers.isEmpty() && !isAnyLoad) {
             throw new UsageError(
                     spec,
@@ -128,8 +136,8 @@ public final class CleanCommand implements Callable<Integer> {
                 : Preset.parse(Objects.requireNonNullElse(saved.option("workload"), "read"))
                         .mix();
         final Workload names = Workload.builder()
-                .mix(Mix.parse("delete=1"))
-                .valueSizes(ValueSizes.fixed(0))
+                .mix(Mix.parse(mix.hasDocuments() ? "update=1" : "delete=1"))
+                .valueSizes(ValueSizes.fixed(mix.hasDocuments() ? ValueStamp.BYTES : 0))
                 .ttlMs(mix.hasPlainKeys() ? saved.ttlMs() : 0)
                 .keyCount(count)
                 .keyPrefix(saved.keyPrefix())
@@ -146,7 +154,7 @@ public final class CleanCommand implements Callable<Integer> {
                     runs,
                     length -> length >= sizes.min() && length <= sizes.max(),
                     () -> noteCleaned(saved));
-            if (mix.changesPlainKeys() || (mix.hasPlainKeys() && !Boolean.parseBoolean(saved.option("no-preload")))) {
+            if (mix.changesValues() || (mix.hasPlainKeys() && !Boolean.parseBoolean(saved.option("no-preload")))) {
                 eraser.eraseValues(IntStream.range(0, count)
                         .filter(isOwn)
                         .mapToObj(names::plainKey)
@@ -164,6 +172,9 @@ public final class CleanCommand implements Callable<Integer> {
                                 .iterator())
                         || from < Math.max(count + due, Members.number(saved.json(), "keysUsed", 0));
             }
+            if (mix.includes(OperationType.CREATE)) {
+                eraseCreated(saved, names, eraser);
+            }
             // To a target with counters, a lock or a limit is one too.
             for (final OperationType type : List.of(OperationType.INCREMENT, OperationType.LOCK, OperationType.LIMIT)) {
                 if ((type.isOnCounter() ? mix.hasCounters() : mix.includes(type)) && target.hasCounters()) {
@@ -174,6 +185,22 @@ public final class CleanCommand implements Callable<Integer> {
                 }
             }
             return eraser;
+        }
+    }
+
+    /** Each shard has counted its own keys from 0. A run that was killed does not tell how far. */
+    private static void eraseCreated(final SavedRun saved, final Workload names, final Eraser eraser)
+            throws InterruptedException {
+        final long told = (long) Members.number(Members.object(saved.json(), CreateCheck.NAME), CreateCheck.KEYS, -1);
+        final long end = told < 0 ? Long.MAX_VALUE : told;
+        for (final int runNumber : runNumbers(saved)) {
+            boolean hasMore = true;
+            for (long from = 0; hasMore && from < end; from += INSERT_BLOCK) {
+                hasMore = eraser.eraseValues(LongStream.range(from, Math.min(end, from + INSERT_BLOCK))
+                                .mapToObj(number -> names.createdKey(runNumber, number))
+                                .iterator())
+                        || told >= 0;
+            }
         }
     }
 

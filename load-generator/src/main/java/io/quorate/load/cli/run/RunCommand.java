@@ -184,6 +184,10 @@ public final class RunCommand implements Callable<Integer> {
         final List<Objective> parsed = options.objectives(objectives, planned.mix());
         final LoadPlan plan = plan(planned);
         checkInserts(plan);
+        if (isLoaded && planned.mix().hasDocuments()) {
+            throw new UsageError(
+                    spec, "--loaded with update or create: quorate load writes no documents: remove --loaded");
+        }
         if (isLoaded && planned.ttlMs() > 0 && options.target().kind() == TargetName.Kind.SERVERS) {
             throw new UsageError(
                     spec,

@@ -5,6 +5,7 @@ import io.quorate.target.Outcome;
 import io.quorate.target.Target;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,6 +162,33 @@ final class CountingTarget extends ForwardingTarget {
                 underWay.decrementAndGet();
                 throw e;
             }
+        }
+
+        @Override
+        public void update(final byte[] key, final UnaryOperator<byte @Nullable []> change) {
+            underWay.incrementAndGet();
+            try {
+                call.update(key, change);
+            } catch (final RuntimeException e) {
+                underWay.decrementAndGet();
+                throw e;
+            }
+        }
+
+        @Override
+        public void putIfAbsent(final byte[] key, final byte[] value, final int valueLength) {
+            underWay.incrementAndGet();
+            try {
+                call.putIfAbsent(key, value, valueLength);
+            } catch (final RuntimeException e) {
+                underWay.decrementAndGet();
+                throw e;
+            }
+        }
+
+        @Override
+        public void onPutIfAbsent(final boolean written) {
+            completion.onPutIfAbsent(written);
         }
 
         @Override

@@ -110,7 +110,7 @@ public final class SweepCommand extends ProbeCommand {
     @Override
     double leastOperations() {
         return rates == null
-                ? Integer.MAX_VALUE
+                ? Long.MAX_VALUE
                 : parseRates().stream().mapToDouble(Double::doubleValue).sum()
                         * duration.plus(options.load().warmup()).toSeconds();
     }

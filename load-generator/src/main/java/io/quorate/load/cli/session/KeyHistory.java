@@ -144,6 +144,7 @@ public final class KeyHistory {
                 && shard.replaceFirst(".*/", "").equals(own("shard").replaceFirst(".*/", ""));
         return keysOf(this::own).equals(keysOf(name -> Members.text(config, name)))
                 && !isOtherShard
+                && !mix.hasDocuments()
                 && (mix.changesPlainKeys()
                         || (mix.hasPlainKeys()
                                 && !Members.text(config, "no-preload").equals("true")));

@@ -1,7 +1,6 @@
 package io.quorate.load.cli.session;
 
 import io.quorate.load.check.ReadBack;
-import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
@@ -10,6 +9,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -43,10 +43,11 @@ public final class KeyReader {
     }
 
     private final Target target;
-    private final Workload workload;
+    private final int keyCount;
     private final Judge judge;
     private final long longestNs;
     private final BlockingQueue<Lane> idle = new ArrayBlockingQueue<>(CONCURRENCY);
+    private IntFunction<byte[]> names;
     private int read;
     private int unread;
     private @Nullable String firstProblem;
@@ -59,9 +60,16 @@ public final class KeyReader {
      */
     public KeyReader(final Target target, final Workload workload, final Judge judge, final long longestNs) {
         this.target = target;
-        this.workload = workload;
+        this.keyCount = workload.keyCount();
+        this.names = workload::plainKey;
         this.judge = judge;
         this.longestNs = longestNs;
+    }
+
+    /** Reads other keys than the workload's values: those that a function gives for each index. */
+    public KeyReader named(final IntFunction<byte[]> newNames) {
+        names = newNames;
+        return this;
     }
 
     /** {@return a judge that knows the writes of a load} */
@@ -87,7 +95,7 @@ public final class KeyReader {
 
     /** Reads the chosen keys until asked to stop; returns whether all reads finished in time. */
     public boolean run(final IntPredicate isChosen, final BooleanSupplier stop) throws InterruptedException {
-        return run(workload.keyCount(), isChosen, stop);
+        return run(keyCount, isChosen, stop);
     }
 
     /** The same for so many keys, which may include those that a load has inserted. */
@@ -155,21 +163,23 @@ public final class KeyReader {
     /** Reads one key after the other. */
     private final class Lane implements Target.Completion {
 
-        private final PlannedOperation operation = workload.newOperation();
         private final Target.Call call = target.newCall(this);
+        private int keyIndex;
+        private byte[] key = {};
         private int tries;
         private volatile long endedNs;
         private volatile @Nullable String problem;
 
-        void read(final int key) {
-            workload.planPreload(key, operation);
+        void read(final int index) {
+            keyIndex = index;
+            key = names.apply(index);
             tries = 0;
             read();
         }
 
         void read() {
             tries++;
-            call.get(operation.key());
+            call.get(key);
         }
 
         @Override
@@ -179,14 +189,14 @@ public final class KeyReader {
 
         @Override
         public void onValue(final ByteBuffer source, final int offset, final int length) {
-            judge.found(operation.keyIndex(), operation.key(), source, offset, length);
+            judge.found(keyIndex, key, source, offset, length);
         }
 
         @Override
         public void onDone(final Outcome outcome, final @Nullable String message) {
             try {
                 if (outcome == Outcome.ABSENT) {
-                    judge.absent(operation.keyIndex(), operation.key());
+                    judge.absent(keyIndex, key);
                 }
             } finally {
                 endedNs = System.nanoTime();

@@ -16,6 +16,7 @@ import io.quorate.load.engine.Preload;
 import io.quorate.load.guest.InFlightCap;
 import io.quorate.load.guest.ServerWatch;
 import io.quorate.load.report.TargetText;
+import io.quorate.load.target.DocumentTarget;
 import io.quorate.load.target.QuorateTarget;
 import io.quorate.load.target.ReplicaView;
 import io.quorate.load.warmup.Compilers;
@@ -242,7 +243,7 @@ public final class LoadSession implements AutoCloseable {
         final long startNs = System.nanoTime();
         final Preload preload = new Preload(
                         workload,
-                        space.bound(target),
+                        aroundLoad(workload),
                         PRELOAD_CONCURRENCY,
                         client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS)
                 .shard(shard, shards);
@@ -305,7 +306,11 @@ public final class LoadSession implements AutoCloseable {
     /** {@return a reader of the workload's keys on this target} */
     public KeyReader keyReader(final Workload workload, final KeyReader.Judge judge) {
         return new KeyReader(
-                space.bound(target), workload, judge, client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS);
+                aroundLoad(workload), workload, judge, client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS);
+    }
+
+    private Target aroundLoad(final Workload workload) {
+        return space.bound(workload.mix().hasDocuments() ? new DocumentTarget(target) : target);
     }
 
     /** {@return how long the JIT compilers of this program and of the nodes that it started have worked} */

@@ -104,7 +104,7 @@ public final class SpaceGuard {
     }
 
     private void admit(final Workload workload, final List<ServerSpace> servers, final double more, final int clients) {
-        watch.expect(more, workload.mix().hasInserts());
+        watch.expect(more, workload.mix().addsKeys());
         for (final ServerSpace server : servers) {
             if (overflows(server, more)) {
                 throw new CommandFailure(

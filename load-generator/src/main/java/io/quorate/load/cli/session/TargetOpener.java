@@ -63,7 +63,7 @@ public final class TargetOpener {
         final AtomicBoolean isOpening = new AtomicBoolean(name.kind() == TargetName.Kind.PLUGIN);
         final Target target = create(
                 name, clients.forGetsOf(workload.mix().maxKeysAtOnce()), showingWarnings(events, isOpening), logs);
-        if (target instanceof QuorateTarget quorate && workload.ttlMs() > 0) {
+        if (target instanceof QuorateTarget quorate && workload.hasAtomicValues()) {
             quorate.useAtomicValues();
         }
         boolean isConnected = false;
@@ -72,6 +72,7 @@ public final class TargetOpener {
             requireFit(name, target, workload.replay());
             requireAble(name, target.capabilities(), workload);
             requireCounters(name, target, workload);
+            requireDocuments(name, target, workload);
             requireMultiGets(name, target, workload);
             requireTtls(name, target, workload);
             requireExpiring(name, workload, OperationType.LOCK, target.hasLocks());
@@ -116,14 +117,15 @@ public final class TargetOpener {
         };
     }
 
-    /** Every operation in flight has a buffer for the longest value, and a plugin's client copies what it sends. */
+    /** Every operation in flight has a buffer for the longest value, and a plugin's client copies what it sends. An update also keeps the old and the new value. */
     private void requireHeap(final TargetName name, final Workload workload) {
         if (workload.replay() != null) {
             // TraceFit checks the heap for a replay.
             return;
         }
-        final long copyBytes =
-                name.kind() == TargetName.Kind.PLUGIN ? workload.valueSizes().min() : 0;
+        final long copies = (name.kind() == TargetName.Kind.PLUGIN ? 1L : 0L)
+                + (workload.mix().includes(OperationType.UPDATE) ? 2L : 0L);
+        final long copyBytes = copies * workload.valueSizes().min();
         final long neededBytes = maxInFlight * (workload.valueSizes().max() + copyBytes);
         final long heapBytes = Runtime.getRuntime().maxMemory();
         if (neededBytes > heapBytes) {
@@ -156,6 +158,16 @@ public final class TargetOpener {
             throw cannotDo(name, workload, "cas or increment");
         }
         requireHeapForKeys(workload, Counters.BYTES_PER_KEY, "cas or increment", "counters");
+    }
+
+    private void requireDocuments(final TargetName name, final Target target, final Workload workload) {
+        if (!workload.mix().hasDocuments()) {
+            return;
+        }
+        if (!target.hasDocuments()) {
+            throw cannotDo(name, workload, "update or create");
+        }
+        requireHeapForKeys(workload, Counters.BYTES_PER_KEY, "update or create", "documents");
     }
 
     private void requireExpiring(

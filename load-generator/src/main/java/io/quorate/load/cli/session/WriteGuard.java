@@ -66,7 +66,7 @@ public final class WriteGuard {
             return target.promise() == Promise.NONE ? null : checkReplay(replay);
         }
         final boolean writes =
-                (isPreloaded && workload.mix().hasPlainKeys()) || workload.mix().changesPlainKeys();
+                (isPreloaded && workload.mix().hasPlainKeys()) || workload.mix().changesValues();
         return writes ? checkSample(workload, 0) : look(workload);
     }
 

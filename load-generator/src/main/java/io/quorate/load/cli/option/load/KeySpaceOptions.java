@@ -42,7 +42,7 @@ public final class KeySpaceOptions {
             names = "--workload",
             paramLabel = "NAME|FILE",
             description = "Preset workload: ycsb-a, ycsb-b, ycsb-c, ycsb-d or ycsb-f, with the operation mix, key"
-                    + " distribution and 1,000-byte records of YCSB; read; write; sessions; rate-limits; or locks. Or a workload file of YCSB, which"
+                    + " distribution and 1,000-byte records of YCSB; read; write; sessions; rate-limits; locks; or documents. Or a workload file of YCSB, which"
                     + " also sets keys, operations and rate. Other options take precedence. quorate load uses only the"
                     + " value size and a file's number of keys.")
     private @Nullable String preset;

@@ -34,7 +34,8 @@ public final class WorkloadOptions {
             description =
                     "Operation mix: weights of get, put, insert, delete, rmw (a read, then a write to the same key),"
                             + " mget (a read of 10 keys; mget:25 reads 25),"
-                            + " cas and increment on counters, lock (take a lock and free it), and limit (count within a window of time) (default: get=95,put=5).")
+                            + " cas and increment on counters, lock (take a lock and free it), limit (count within a window of time),"
+                            + " and update (an atomic change) and create (putIfAbsent of a new key) on documents, which gets then read (default: get=95,put=5).")
     private @Nullable String mix;
 
     @Option(
