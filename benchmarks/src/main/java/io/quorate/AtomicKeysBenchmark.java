@@ -1,14 +1,14 @@
 package io.quorate;
 
-import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
 import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
+import io.quorate.bench.Values;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.version.Version;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.TearDown;
  *
  * <pre>java -jar benchmarks/target/benchmarks.jar AtomicKeysBenchmark -foe true -prof gc</pre>
  *
- * <p>Measured: the blocking API on 2^8 keys of 16 bytes with values of 100 bytes, against three memory engines in this JVM.
+ * <p>Measured: the blocking API on 2^8 keys of 16 bytes with values of {@link #valueBytes}, against three memory engines in this JVM.
  * {@code repeatedWrite} is one round trip. In {@code firstWrite} the client has not written the key lately, so it prepares
  * first: it cycles through more keys than a client remembers. The baselines are plain operations. Not measured: syncs and
  * contention; see {@code benchmarks/figures atomic}.
@@ -31,11 +31,14 @@ public class AtomicKeysBenchmark extends ShortOperation {
     private static final int FEW_KEYS = 1 << 8;
     private static final int MANY_KEYS = 1 << 15;
     private static final int KEY_BYTES = 16;
-    private static final int VALUE_BYTES = 100;
+
+    /** Length of each value. */
+    @Param("100")
+    public int valueBytes = 100;
 
     private final byte[][] keys = new byte[FEW_KEYS + MANY_KEYS][];
     private final @Nullable Version[] versions = new Version[keys.length];
-    private final byte[] value = new byte[VALUE_BYTES];
+    private byte[] value = {};
     private EmbeddedCluster cluster;
     QuorateClient client;
     private int next;
@@ -43,9 +46,9 @@ public class AtomicKeysBenchmark extends ShortOperation {
     /** Starts the cluster, and writes the few keys. */
     @Setup
     public void start() {
-        Arrays.fill(value, (byte) 'v');
+        value = Values.of(valueBytes);
         cluster = EmbeddedCluster.start(NODES);
-        client = Clients.connect(cluster.addresses(), cluster.transport());
+        client = Values.connect(valueBytes, cluster.addresses(), cluster.transport());
         final Keys names = new Keys(2 * MANY_KEYS, KEY_BYTES);
         for (int i = 0; i < keys.length; i++) {
             keys[i] = names.copy(i);

@@ -1,7 +1,7 @@
 package io.quorate;
 
-import io.quorate.bench.Clients;
 import io.quorate.bench.ShortOperation;
+import io.quorate.bench.Values;
 import io.quorate.call.internal.ViewCopy;
 import io.quorate.engine.OperationView;
 import java.nio.ByteBuffer;
@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
@@ -18,7 +19,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * A blocking batch of 100 text keys with values of 100 bytes, on a transport that answers at once. Time and allocation are
+ * A blocking batch of 100 text keys with values of {@link #valueBytes}, on a transport that answers at once. Time and allocation are
  * per key. The baselines only encode the text and build the result, which is all that a batch should allocate.
  *
  * <pre>java -jar benchmarks/target/benchmarks.jar BatchBenchmark -foe true -prof gc</pre>
@@ -28,7 +29,10 @@ import org.openjdk.jmh.infra.Blackhole;
 public class BatchBenchmark extends ShortOperation {
 
     static final int KEYS = 100;
-    private static final String VALUE = "v".repeat(100);
+
+    /** Length of each value. */
+    @Param("100")
+    public int valueBytes = 100;
 
     private final Map<String, String> entries = new LinkedHashMap<>();
     private OperationView view;
@@ -37,12 +41,13 @@ public class BatchBenchmark extends ShortOperation {
     /** Connects. */
     @Setup
     public void start() {
+        final String text = "v".repeat(valueBytes);
         for (int i = 0; i < KEYS; i++) {
-            entries.put("user/" + (10_000 + i), VALUE);
+            entries.put("user/" + (10_000 + i), text);
         }
-        final byte[] value = VALUE.getBytes(StandardCharsets.UTF_8);
+        final byte[] value = text.getBytes(StandardCharsets.UTF_8);
         final List<String> servers = List.of("a:1", "b:1", "c:1");
-        client = Clients.connect(servers, new InstantTransport(servers, value));
+        client = Values.connect(valueBytes, servers, new InstantTransport(servers, value));
         view = new ViewCopy(null, true, 2, 1, true, true, 1, 1, false, ByteBuffer.wrap(value), value.length);
     }
 

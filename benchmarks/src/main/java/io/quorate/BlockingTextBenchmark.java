@@ -1,9 +1,9 @@
 package io.quorate;
 
-import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
 import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
+import io.quorate.bench.Values;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import java.nio.charset.StandardCharsets;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -47,7 +47,7 @@ public class BlockingTextBenchmark extends ShortOperation {
     public void start() {
         value = "v".repeat(valueBytes);
         cluster = EmbeddedCluster.start(NODES);
-        client = Clients.connect(cluster.addresses(), cluster.transport());
+        client = Values.connect(valueBytes, cluster.addresses(), cluster.transport());
         final Keys bytes = new Keys(KEY_COUNT, KEY_BYTES);
         for (int i = 0; i < KEY_COUNT; i++) {
             keys[i] = new String(bytes.copy(i), StandardCharsets.US_ASCII);

@@ -1,18 +1,18 @@
 package io.quorate;
 
-import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
 import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
+import io.quorate.bench.Values;
 import io.quorate.call.internal.ViewCopy;
 import io.quorate.engine.OperationView;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.TearDown;
  *
  * <pre>java -jar benchmarks/target/benchmarks.jar quorate.InProcessQuorumBenchmark -foe true -prof gc</pre>
  *
- * <p>Measured: gets and overwriting puts of 2^14 keys of 16 bytes with values of 100 bytes, N = 3, R = W = 2, counters and latency histograms on, as
+ * <p>Measured: gets and overwriting puts of 2^14 keys of 16 bytes with values of {@link #valueBytes}, N = 3, R = W = 2, counters and latency histograms on, as
  * always. {@code get} and {@code put} use the callback API against three storage nodes with memory engines in this JVM, all three of which are
  * asked and answer on the calling thread; {@code getBlocking} and {@code putBlocking} add the object that the caller waits with, and the result.
  * {@code getNoOpTransport} and {@code putNoOpTransport} have nodes that do nothing, so that what is left is the client itself. Not measured:
@@ -42,15 +42,18 @@ public class InProcessQuorumBenchmark extends ShortOperation {
     private static final int NODES = 3;
     private static final int KEY_COUNT = 1 << 14;
     private static final int KEY_BYTES = 16;
-    private static final int VALUE_BYTES = 100;
+
+    /** Length of each value. */
+    @Param("100")
+    public int valueBytes = 100;
 
     private final Keys keys = new Keys(KEY_COUNT, KEY_BYTES);
-    private final byte[] value = new byte[VALUE_BYTES];
+    private byte[] value = {};
 
     /** Fills the value. */
     @Setup
     public void fill() {
-        Arrays.fill(value, (byte) 'v');
+        value = Values.of(valueBytes);
     }
 
     /** What each thread has for itself. */
@@ -73,7 +76,7 @@ public class InProcessQuorumBenchmark extends ShortOperation {
         @Setup
         public void start(final InProcessQuorumBenchmark bench) {
             cluster = EmbeddedCluster.start(NODES);
-            client = Clients.connect(cluster.addresses(), cluster.transport());
+            client = Values.connect(bench.valueBytes, cluster.addresses(), cluster.transport());
             for (int i = 0; i < KEY_COUNT; i++) {
                 exactKeys[i] = bench.keys.copy(i);
                 client.put(exactKeys[i], bench.value);
@@ -98,7 +101,7 @@ public class InProcessQuorumBenchmark extends ShortOperation {
         @Setup
         public void start(final InProcessQuorumBenchmark bench) {
             final List<String> servers = List.of("a:1", "b:1", "c:1");
-            client = Clients.connect(servers, new InstantTransport(servers, bench.value));
+            client = Values.connect(bench.valueBytes, servers, new InstantTransport(servers, bench.value));
         }
 
         /** Closes. */
@@ -117,7 +120,8 @@ public class InProcessQuorumBenchmark extends ShortOperation {
         /** Makes it. */
         @Setup
         public void make(final InProcessQuorumBenchmark bench) {
-            view = new ViewCopy(null, true, 2, 1, true, true, 1, 1, false, ByteBuffer.wrap(bench.value), VALUE_BYTES);
+            view = new ViewCopy(
+                    null, true, 2, 1, true, true, 1, 1, false, ByteBuffer.wrap(bench.value), bench.valueBytes);
         }
     }
 
@@ -218,7 +222,7 @@ public class InProcessQuorumBenchmark extends ShortOperation {
                         KEY_BYTES,
                         value,
                         0,
-                        VALUE_BYTES,
+                        valueBytes,
                         CallOptions.DEFAULT,
                         cursor.decision);
         return cursor.decision.take();

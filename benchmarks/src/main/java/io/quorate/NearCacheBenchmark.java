@@ -2,14 +2,15 @@ package io.quorate;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.quorate.bench.Clients;
 import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
+import io.quorate.bench.Values;
 import io.quorate.near.NearCache;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
@@ -20,7 +21,7 @@ import org.openjdk.jmh.annotations.TearDown;
  *
  * <pre>java -jar benchmarks/target/benchmarks.jar NearCacheBenchmark -foe true -prof gc</pre>
  *
- * <p>Measured: 2^10 text keys with values of 100 bytes, whose copies the feeds of three nodes in this JVM keep. The baselines
+ * <p>Measured: 2^10 text keys with values of {@link #valueBytes}, whose copies the feeds of three nodes in this JVM keep. The baselines
  * are Caffeine with the same bound and executor, and hear of no changes. Not measured: misses, writes and contention.
  */
 @State(Scope.Thread)
@@ -28,10 +29,13 @@ public class NearCacheBenchmark extends ShortOperation {
 
     private static final int NODES = 3;
     private static final int KEYS = 1 << 10;
-    private static final int VALUE_BYTES = 100;
     private static final int ENTRY_BYTES = 650;
     private static final long MAX_BYTES = 32 << 20;
     private static final String PREFIX = "price/";
+
+    /** Length of each value. */
+    @Param("100")
+    public int valueBytes = 100;
 
     private final String[] keys = new String[KEYS];
     private final Cache<String, GetResult> bare = bounded().build();
@@ -47,7 +51,7 @@ public class NearCacheBenchmark extends ShortOperation {
     @Setup
     public void start() {
         cluster = EmbeddedCluster.start(NODES);
-        client = Clients.connect(cluster.addresses(), cluster.transport());
+        client = Values.connect(valueBytes, cluster.addresses(), cluster.transport());
         copying = NearCache.builder(client, PREFIX).maxBytes(MAX_BYTES).build();
         sharing = NearCache.builder(client, PREFIX)
                 .maxBytes(MAX_BYTES)
@@ -55,7 +59,7 @@ public class NearCacheBenchmark extends ShortOperation {
                 .build();
         for (int i = 0; i < KEYS; i++) {
             keys[i] = PREFIX + i;
-            client.put(keys[i], "v".repeat(VALUE_BYTES));
+            client.put(keys[i], "v".repeat(valueBytes));
         }
         for (final String key : keys) {
             bare.put(key, copying.get(key));

@@ -6,11 +6,11 @@ import io.opentelemetry.api.OpenTelemetry;
 import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
 import io.quorate.bench.RandomOrder;
+import io.quorate.bench.Values;
 import io.quorate.metrics.ClientListener;
 import io.quorate.micrometer.QuorateMetrics;
 import io.quorate.opentelemetry.QuorateTracing;
 import io.quorate.transport.inprocess.EmbeddedCluster;
-import java.util.Arrays;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -47,11 +47,14 @@ import org.openjdk.jmh.annotations.Warmup;
 public class ObservedClientBenchmark {
     private static final int KEY_COUNT = 1 << 14;
     private static final int KEY_BYTES = 16;
-    private static final int VALUE_BYTES = 100;
 
     /** Who observes. */
     @Param({"nobody", "micrometer", "opentelemetry", "jfr"})
     public String observer = "nobody";
+
+    /** Length of each value. */
+    @Param("100")
+    public int valueBytes = 100;
 
     private final Keys keys = new Keys(KEY_COUNT, KEY_BYTES);
     private final ScheduledExecutorService scraper = Executors.newSingleThreadScheduledExecutor();
@@ -74,13 +77,12 @@ public class ObservedClientBenchmark {
         final ClientListener listener =
                 observer.equals("opentelemetry") ? new QuorateTracing(OpenTelemetry.noop(), 0) : ClientListener.NONE;
         client = Clients.connect(
-                QuorateClient.builder()
+                Values.admitting(valueBytes, QuorateClient.builder())
                         .seeds(cluster.addresses())
                         .transport(cluster.transport())
                         .listener(listener),
                 cluster.addresses().size());
-        final byte[] value = new byte[VALUE_BYTES];
-        Arrays.fill(value, (byte) 'v');
+        final byte[] value = Values.of(valueBytes);
         for (int i = 0; i < KEY_COUNT; i++) {
             client.put(keys.copy(i), value);
         }

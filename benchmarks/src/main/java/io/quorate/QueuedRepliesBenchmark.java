@@ -4,8 +4,8 @@ import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
 import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
+import io.quorate.bench.Values;
 import io.quorate.quorum.ReadFanOut;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -32,14 +32,17 @@ public class QueuedRepliesBenchmark extends ShortOperation {
 
     private static final int KEY_COUNT = 1 << 14;
     private static final int KEY_BYTES = 16;
-    private static final int VALUE_BYTES = 100;
 
     /** Members of the ring. */
     @Param({"3", "30"})
     public int nodes;
 
+    /** Length of each value. */
+    @Param("100")
+    public int valueBytes = 100;
+
     private final Keys keys = new Keys(KEY_COUNT, KEY_BYTES);
-    private final byte[] value = new byte[VALUE_BYTES];
+    private byte[] value = {};
     private int next;
     private int succeeded;
     private final OperationCallback callback = view -> succeeded += view.error() == null ? 1 : 0;
@@ -51,14 +54,18 @@ public class QueuedRepliesBenchmark extends ShortOperation {
     /** Connects. */
     @Setup
     public void start() {
-        Arrays.fill(value, (byte) 'v');
+        value = Values.of(valueBytes);
         final List<String> servers =
                 IntStream.range(0, nodes).mapToObj(i -> "node-" + i + ":1").toList();
         toAll = InstantTransport.queuing(servers, value, IN_FLIGHT);
         toQuorum = InstantTransport.queuing(servers, value, IN_FLIGHT);
-        askingAll = Clients.connect(servers, toAll);
+        askingAll = Values.connect(valueBytes, servers, toAll);
         askingQuorum = Clients.connect(
-                QuorateClient.builder().seeds(servers).transport(toQuorum).readFanOut(ReadFanOut.QUORUM), nodes);
+                Values.admitting(valueBytes, QuorateClient.builder())
+                        .seeds(servers)
+                        .transport(toQuorum)
+                        .readFanOut(ReadFanOut.QUORUM),
+                nodes);
         // A client lives long, and G1 has other write barriers for old objects than for young ones.
         System.gc();
     }
@@ -97,7 +104,7 @@ public class QueuedRepliesBenchmark extends ShortOperation {
                             KEY_BYTES,
                             value,
                             0,
-                            VALUE_BYTES,
+                            valueBytes,
                             CallOptions.DEFAULT,
                             callback);
         }

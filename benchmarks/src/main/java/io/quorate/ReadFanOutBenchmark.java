@@ -39,7 +39,7 @@ public class ReadFanOutBenchmark extends ShortOperation {
 
     /** Length of each value. */
     @Param({"100", "16384"})
-    public int valueLength;
+    public int valueBytes;
 
     private final Keys keys = new Keys(KEY_COUNT, KEY_BYTES);
     private final OperationCallback callback = this::onDecided;
@@ -56,11 +56,11 @@ public class ReadFanOutBenchmark extends ShortOperation {
                 QuorateClient.builder()
                         .seeds(cluster.addresses())
                         .transport(cluster.transport())
-                        .policy(KeyValuePolicy.binary(KEY_BYTES, valueLength))
+                        .policy(KeyValuePolicy.binary(KEY_BYTES, valueBytes))
                         .readFanOut(fanOut),
                 NODES);
         for (int i = 0; i < KEY_COUNT; i++) {
-            client.put(keys.copy(i), new byte[valueLength]);
+            client.put(keys.copy(i), new byte[valueBytes]);
         }
     }
 

@@ -12,7 +12,7 @@ class ReadFanOutBenchmarkTest {
         for (final int length : new int[] {100, 16_384}) {
             final ReadFanOutBenchmark bench = new ReadFanOutBenchmark();
             bench.fanOut = ReadFanOut.QUORUM;
-            bench.valueLength = length;
+            bench.valueBytes = length;
             bench.start();
             try {
                 for (int i = 0; i < 1_000; i++) {

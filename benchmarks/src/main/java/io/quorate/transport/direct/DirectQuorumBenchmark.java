@@ -1,9 +1,9 @@
 package io.quorate.transport.direct;
 
-import io.quorate.bench.Clients;
 import io.quorate.bench.ClosedLoop;
 import io.quorate.bench.Logs;
 import io.quorate.bench.ShortOperation;
+import io.quorate.bench.Values;
 import io.quorate.transport.grpc.Load;
 import io.quorate.transport.grpc.LoopbackNodes;
 import io.quorate.transport.grpc.QuorateLoop;
@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.TearDown;
  *
  * <pre>java -jar benchmarks/target/benchmarks.jar DirectQuorumBenchmark -foe true -prof gc</pre>
  *
- * <p>Measured: the time from one completion to the next, for 2^12 keys of 16 bytes with values of 100 bytes, N = 3,
+ * <p>Measured: the time from one completion to the next, for 2^12 keys of 16 bytes with values of {@link #valueBytes}, N = 3,
  * R = W = 2. The three nodes have memory engines and run in this JVM, so {@code gc.alloc.rate.norm} counts the client
  * and the nodes. The next operation begins on the thread that brought the answer.
  *
@@ -34,7 +34,6 @@ public class DirectQuorumBenchmark extends ShortOperation {
 
     private static final int BATCH = 64;
     private static final int NODES = 3;
-    private static final int VALUE_BYTES = 100;
 
     /**
      * The allocation gate warms up for only a second, and pools grow and the JDK's sockets allocate until they are
@@ -53,6 +52,10 @@ public class DirectQuorumBenchmark extends ShortOperation {
     @Param({"1", "16", "128"})
     public int inFlight;
 
+    /** Length of each value. */
+    @Param("100")
+    public int valueBytes = 100;
+
     private LoopbackNodes nodes;
     private ClosedLoop loop;
 
@@ -61,10 +64,14 @@ public class DirectQuorumBenchmark extends ShortOperation {
     public void connect() throws IOException, InterruptedException {
         Logs.onlyWarnings();
         nodes = LoopbackNodes.start(NODES);
-        final Load load = Load.of(NODES, VALUE_BYTES, false);
+        final Load load = Load.of(NODES, valueBytes, false);
         load.preload(nodes.addresses(), DirectTransport.create());
         loop = new QuorateLoop(
-                Clients.connect(nodes.addresses(), DirectTransport.create()), load.keys(), load.value(), mix, inFlight);
+                Values.connect(valueBytes, nodes.addresses(), DirectTransport.create()),
+                load.keys(),
+                load.value(),
+                mix,
+                inFlight);
         loop.start();
         for (int i = 0; i < MAX_RUN_INS && loop.endedCount() < RUN_IN_OPERATIONS; i++) {
             loop.runFor(RUN_IN_NS);

@@ -24,7 +24,7 @@ import org.openjdk.jmh.annotations.Warmup;
  *
  * <pre>java -jar benchmarks/target/benchmarks.jar grpc.GrpcQuorumBenchmark -foe true -prof gc -prof io.quorate.bench.CpuProfiler</pre>
  *
- * <p>Measured: gets and puts of 2^12 keys of 16 bytes with values of 100 bytes, N = 3, R = W = 2. Three nodes with memory engines run in a
+ * <p>Measured: gets and puts of 2^12 keys of 16 bytes with values of {@link #valueBytes}, N = 3, R = W = 2. Three nodes with memory engines run in a
  * second JVM, which each fork starts and stops. Every operation asks all three nodes, is decided at the second answer, and consumes the third.
  * The next operation begins on the thread that brought the answer. With 1 in flight, the reciprocal is the mean latency.
  * {@code gc.alloc.rate.norm} counts only the client's JVM. Both JVMs have to warm up, hence the longer warm-up.
@@ -44,7 +44,6 @@ public class GrpcQuorumBenchmark {
 
     private static final int BATCH = 64;
     private static final int NODES = 3;
-    private static final int VALUE_BYTES = 100;
 
     /** The client. */
     @Param({"quorate-stream", "quorate-unary", "tuned-unary", "tuned-unary-no-deadline", "default-unary", "node-tcp"})
@@ -58,6 +57,10 @@ public class GrpcQuorumBenchmark {
     @Param({"1", "16", "128"})
     public int inFlight;
 
+    /** Length of each value. */
+    @Param("100")
+    public int valueBytes = 100;
+
     private NodesProcess nodes;
     private Loops loops;
     private ClosedLoop loop;
@@ -67,7 +70,7 @@ public class GrpcQuorumBenchmark {
     public void connect() throws IOException, InterruptedException {
         Logs.onlyWarnings();
         nodes = NodesProcess.start();
-        loops = new Loops(nodes, Load.of(NODES, VALUE_BYTES, false), inFlight);
+        loops = new Loops(nodes, Load.of(NODES, valueBytes, false), inFlight);
         loop = loops.get(Side.parse(side), op);
     }
 

@@ -23,7 +23,7 @@ final class ReadmeAllocationTest {
     }
 
     private static int limitOf(final String method) throws IOException {
-        final Matcher entry = Pattern.compile("InProcessQuorumBenchmark\\." + method + "\": (\\d+)")
+        final Matcher entry = Pattern.compile("InProcessQuorumBenchmark\\." + method + " \\{valueBytes=100}\": (\\d+)")
                 .matcher(Files.readString(Path.of("baseline", "alloc.json")));
         assertTrue(entry.find(), method);
         return Integer.parseInt(entry.group(1));
