@@ -38,6 +38,9 @@ enum Refusal {
         if (text.contains("database space exceeded")) {
             return NO_SPACE;
         }
-        return status.getCode() == Status.Code.PERMISSION_DENIED ? NO_RIGHT : OTHER;
+        // The maintenance service may pass this error on as it is, with the code UNKNOWN.
+        return status.getCode() == Status.Code.PERMISSION_DENIED || text.equals("auth: permission denied")
+                ? NO_RIGHT
+                : OTHER;
     }
 }
