@@ -23,6 +23,7 @@ public enum CheckMode {
         return label;
     }
 
+    /** {@return whether it judges the age of a value} */
     public boolean knowsOrder() {
         return this == REGULAR || this == ATOMIC;
     }
