@@ -4,12 +4,10 @@ import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
 import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
-import io.quorate.bench.Values;
 import io.quorate.engine.OperationView;
 import java.time.Duration;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
-import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
@@ -20,7 +18,7 @@ import org.openjdk.jmh.annotations.TearDown;
  *
  * <pre>java -jar benchmarks/target/benchmarks.jar LentLoopBenchmark -foe true -prof gc</pre>
  *
- * <p>Measured: 128 gets of {@link #valueBytes}, from their start to a frame of replies from each of three no-op nodes. One thread
+ * <p>Measured: 128 gets of 100 bytes, from their start to a frame of replies from each of three no-op nodes. One thread
  * plays the caller and the loop in turn. Not measured: a network, waking the loop, and what threads cost each other.
  */
 @State(Scope.Thread)
@@ -32,13 +30,9 @@ public class LentLoopBenchmark extends ShortOperation {
     /** Chains stay in flight between iterations. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /** Length of each value. */
-    @Param("100")
-    public int valueBytes = 100;
-
+    private final LoopTransport loop = new LoopTransport(IN_FLIGHT);
     private final Keys keys = new Keys(1 << 14, KEY_BYTES);
     private final OperationCallback callback = this::onDecided;
-    private LoopTransport loop;
     private QuorateClient client;
     private boolean isChained;
     private int next;
@@ -47,8 +41,7 @@ public class LentLoopBenchmark extends ShortOperation {
     /** Connects. */
     @Setup
     public void start() {
-        loop = new LoopTransport(IN_FLIGHT, valueBytes);
-        client = connect(Values.admitting(valueBytes, builder()), loop);
+        client = connect(builder(), loop);
         // A client lives long, and G1 has other write barriers for old objects than for young ones.
         System.gc();
     }

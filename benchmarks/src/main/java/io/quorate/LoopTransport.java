@@ -36,16 +36,15 @@ final class LoopTransport implements Transport, LentLoop {
     static final List<String> SERVERS = List.of("a:1", "b:1", "c:1");
 
     private static final int MAX_TASKS = 16;
+    private static final int VALUE_BYTES = 100;
 
-    private final int valueBytes;
     private final Ownership ownership = new Ownership();
     private final Queue<Runnable> offered = new ArrayBlockingQueue<>(MAX_TASKS);
     private final Queue<Runnable> deferred = new ArrayDeque<>();
     private final List<FrameConnection> connections = new CopyOnWriteArrayList<>();
     private final int frameLength;
 
-    LoopTransport(final int frameLength, final int valueBytes) {
-        this.valueBytes = valueBytes;
+    LoopTransport(final int frameLength) {
         this.frameLength = frameLength;
     }
 
@@ -118,7 +117,7 @@ final class LoopTransport implements Transport, LentLoop {
 
     private final class FrameConnection extends InstantConnection {
         private final FixedReply ring;
-        private final FixedReply found = new FixedReply(ReplicaReply.VALUE, 1, 1, ByteBuffer.allocate(valueBytes));
+        private final FixedReply found = new FixedReply(ReplicaReply.VALUE, 1, 1, ByteBuffer.allocate(VALUE_BYTES));
         private final ByteBuffer frame;
         private final ReplyFrameReader reader = new ReplyFrameReader();
 

@@ -81,7 +81,7 @@ class ChainedGetTest {
     }
 
     private void start(final int chains) {
-        loop = new LoopTransport(chains, 100);
+        loop = new LoopTransport(chains);
         client = LentLoopBenchmark.connect(QuorateClient.builder().env(env), loop);
         for (int i = 0; i < chains; i++) {
             get();
