@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.target.ServerSpace;
 import io.quorate.target.Target;
+import io.quorate.testkit.internal.Ports;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.ServerGroup;
 import io.quorate.testkit.server.TargetConfigs;
@@ -40,7 +41,7 @@ class EtcdWatcherTest {
     void shouldKnowTheSpaceWhenEtcdRefusesToTellItsStatus(@TempDir final Path folder) throws Exception {
         assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
         try (ServerGroup etcd = EtcdServers.start(1, folder, "http", "--quota-backend-bytes=" + QUOTA_BYTES);
-                ServerSocket relay = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+                ServerSocket relay = new ServerSocket(Ports.take(), 0, InetAddress.getLoopbackAddress())) {
             final int port = Integer.parseInt(etcd.addresses().get(0).replaceFirst(".*:", ""));
             final Future<?> unused = threads.submit(() -> relay(relay, port));
             final List<String> servers = List.of("127.0.0.1:" + relay.getLocalPort());
