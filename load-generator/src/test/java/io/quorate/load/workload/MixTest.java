@@ -23,7 +23,7 @@ class MixTest {
     @Test
     void shouldChooseInProportion() {
         final Mix mix = Mix.parse("get=50,put=15,delete=5,rmw=5,cas=5,increment=5,mget=5,lock=5,limit=5");
-        final long[] observed = new long[OperationType.COUNT];
+        final long[] observed = new long[mix.included().size()];
         final int count = 100_000;
         for (int i = 0; i < count; i++) {
             observed[mix.choose(Draws.bits(9, i, Draws.TYPE)).ordinal()]++;
