@@ -11,25 +11,29 @@ import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.restore.BackupScan;
+import io.quorate.load.config.ConfigDefaults;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.Parameter;
 import io.quorate.url.internal.Scheme;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Replaces {@code --target=quorate://...} by the options that it stands for. So every command takes a URL, and a run records plain options.
- * Options on the command line beat the URL's parameters, which beat what the cluster announces.
+ * Options beat the parameters of a URL in the same place, the command line beats a file, and all of them beat what the cluster announces.
  */
 final class UrlTarget {
 
@@ -44,13 +48,21 @@ final class UrlTarget {
     /** The values of the options in it; "true" for a flag. */
     private final Map<String, String> given = new LinkedHashMap<>();
 
+    /** The first argument that is no option. */
+    private final @Nullable String plainArgument;
+
+    /** The options that keep their value from the file. */
+    private final Set<String> filed = new HashSet<>();
+
     private final List<String> added = new ArrayList<>();
 
     private UrlTarget(final CommandSpec command, final List<String> args) {
         this.command = command;
+        final List<String> plain = new ArrayList<>();
         for (int i = 0; i < args.size(); i++) {
             if (args.get(i).equals("--")) {
                 rest.addAll(args.subList(i, args.size()));
+                plain.addAll(args.subList(i + 1, args.size()));
                 break;
             }
             final int first = i;
@@ -59,11 +71,14 @@ final class UrlTarget {
             if (option != null) {
                 final boolean valueFollows = parts.length == 1 && option.arity().min() > 0 && i + 1 < args.size();
                 given.put(option.longestName(), valueFollows ? args.get(++i) : parts.length == 2 ? parts[1] : "true");
+            } else {
+                plain.add(args.get(i));
             }
             if (!parts[0].equals(TARGET) && !(option != null && parts[0].equals(WAIT))) {
                 rest.addAll(args.subList(first, i + 1));
             }
         }
+        this.plainArgument = plain.isEmpty() ? null : plain.get(0);
     }
 
     /** Returns the same arguments unless the target is such a URL, or comes from the environment. Fails with a {@link CommandFailure}. */
@@ -89,8 +104,9 @@ final class UrlTarget {
             // The parser requires the option, which nothing reads then.
             return withTarget(args, start, "");
         }
-        // The default may come from a configuration file.
-        final String text = target.given.containsKey(TARGET) ? target.given.get(TARGET) : option.defaultValueString();
+        final String text = target.given.containsKey(TARGET)
+                ? target.given.get(TARGET)
+                : FileSettings.of(target.command, null).value("target");
         final String variable = System.getenv(TargetOptions.VARIABLE);
         if (!target.given.containsKey(TARGET)
                 && variable != null
@@ -98,7 +114,10 @@ final class UrlTarget {
                 && target.takesVariable(option)) {
             return expand(program, withTarget(args, start, variable.strip()));
         }
-        if (text == null || Scheme.of(text) == null || target.given.containsKey("--help")) {
+        if (text == null
+                || Scheme.of(text) == null
+                || target.given.containsKey("--help")
+                || target.given.containsKey("--version")) {
             return args;
         }
         try {
@@ -127,18 +146,40 @@ final class UrlTarget {
         return target.required() && !command.name().equals("load") && !given.containsKey("--version");
     }
 
-    private void replace(final ClientUrl written) {
+    /** Returns the URL with the options that beat it, so that the first connection is made as the later ones are. */
+    private ClientUrl withOptions(final ClientUrl written, final FileSettings file) {
         ClientUrl url = written;
         for (final Parameter parameter : Parameter.values()) {
-            final String value = given.get("--" + parameter.text());
-            if (value != null && parameter.schemes().contains(url.scheme())) {
+            final OptionSpec option = command.findOption("--" + parameter.text());
+            if (option == null || !parameter.schemes().contains(url.scheme())) {
+                continue;
+            }
+            final boolean isInUrl = written.parameters().containsKey(parameter);
+            String value = given.get(option.longestName());
+            final String inFile = file.value(parameter.text());
+            if (value == null && inFile != null && !(isInUrl && given.containsKey(TARGET))) {
+                filed.add(parameter.text());
+                // Files list defaults such as tls=false, which a URL would take for a demand.
+                value = isInUrl || !ConfigDefaults.isDefault(option, inFile) ? inFile : null;
+            }
+            // A load's cap may be written as 1k, which a URL cannot hold, and a connection needs none.
+            if (value != null && parameter != Parameter.MAX_IN_FLIGHT) {
                 url = url.with(parameter, value);
             }
         }
+        return url;
+    }
+
+    private void replace(final ClientUrl written) {
+        final FileSettings file = FileSettings.of(command, plainArgument);
         // A command is useless without its cluster, so it always waits for the connection.
-        url = url.with(Parameter.CONNECT_IN_BACKGROUND, "false");
+        final ClientUrl url = withOptions(written, file).with(Parameter.CONNECT_IN_BACKGROUND, "false");
         if (given.containsKey("--transport")) {
             throw new IllegalArgumentException("the URL names the transport: leave out --transport");
+        }
+        final String transport = given.containsKey(TARGET) ? null : file.value("transport");
+        if (transport != null && !transport.equalsIgnoreCase(OptionNames.value(url.scheme()))) {
+            throw new IllegalArgumentException("the URL names the transport: remove \"transport\" from the file");
         }
         if (url.scheme() == Scheme.EMBEDDED) {
             addEmbedded(url);
@@ -217,15 +258,12 @@ final class UrlTarget {
         }
     }
 
-    /** Adds an option, unless it is there already. Returns false if the command has no such option. */
+    /** Adds an option, unless it is there already or the file decides it. Returns false if the command has no such option. */
     private boolean add(final String name, final String value) {
         final OptionSpec option = command.findOption("--" + name);
-        if (option != null && given.putIfAbsent("--" + name, value) == null) {
-            if (option.arity().max() > 0) {
-                added.add("--" + name + "=" + value);
-            } else if (Boolean.parseBoolean(value)) {
-                added.add("--" + name);
-            }
+        if (option != null && !filed.contains(name) && given.putIfAbsent("--" + name, value) == null) {
+            // Also a flag gets its value: alone, it would mean the contrary of what a file says.
+            added.add("--" + name + "=" + value);
         }
         return option != null;
     }

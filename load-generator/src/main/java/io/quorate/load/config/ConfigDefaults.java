@@ -112,6 +112,37 @@ public final class ConfigDefaults implements IDefaultValueProvider {
         return literal(joined(option, values));
     }
 
+    /** {@return the defaults of a command; null if it was given no file} */
+    public static @Nullable ConfigDefaults of(final CommandSpec command) {
+        return command.defaultValueProvider() instanceof ConfigDefaults defaults ? defaults : null;
+    }
+
+    /** {@return the value of an option in {@code --config}; null if it has none that counts} */
+    public @Nullable String setting(final String name) {
+        final OptionSpec option = known.get(name);
+        final List<String> values = option == null ? null : configValues(option);
+        return values == null ? null : String.join(",", values);
+    }
+
+    /** {@return whether {@code --config} is a saved run, which lists every option, also those that nobody chose} */
+    public boolean isSavedRun() {
+        return file != null && config(file).isRecorded();
+    }
+
+    /** {@return where a user's own file gives an option another value than its default, as in x.yaml:3; or null} */
+    public @Nullable String whereChosen(final String name) {
+        final OptionSpec option = known.get(name);
+        final String value = setting(name);
+        return file == null || option == null || value == null || isSavedRun() || isDefault(option, value)
+                ? null
+                : config(file).where(name);
+    }
+
+    /** {@return whether the option would have this value if nobody set it} */
+    public static boolean isDefault(final OptionSpec option, final String value) {
+        return option.arity().max() == 0 ? value.equalsIgnoreCase("false") : value.equals(option.defaultValue());
+    }
+
     /** Returns the file's values of an option, or null if it has none that count. */
     @Nullable
     List<String> values(final OptionSpec option) {
@@ -223,7 +254,8 @@ public final class ConfigDefaults implements IDefaultValueProvider {
         return text.replace("$", "$$");
     }
 
-    private boolean isTyped(final String name) {
+    /** {@return whether the user has typed an option} Those that a URL stands for do not count. */
+    public boolean isTyped(final String name) {
         final OptionSpec option = known.get(name);
         return option != null && isGiven(option);
     }

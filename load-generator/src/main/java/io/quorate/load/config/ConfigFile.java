@@ -88,6 +88,10 @@ public final class ConfigFile {
         return value == null || !isRecorded ? null : String.join(",", value.texts());
     }
 
+    boolean isRecorded() {
+        return isRecorded;
+    }
+
     /** Empty if the file has none. */
     String traceDigest() {
         return traceDigest;

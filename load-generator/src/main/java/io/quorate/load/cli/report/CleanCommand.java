@@ -76,7 +76,7 @@ public final class CleanCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         int exitCode = ExitCode.OK;
-        for (final String name : files()) {
+        for (final String name : files(spec, run)) {
             final SavedRun saved = SavedRun.read(spec, run, name);
             try {
                 exitCode = Math.max(
@@ -89,7 +89,7 @@ public final class CleanCommand implements Callable<Integer> {
         return exitCode;
     }
 
-    private List<String> files() {
+    static List<String> files(final CommandSpec spec, final Path run) {
         try (Stream<Path> all = Files.list(run)) {
             final List<String> names = all.map(file -> file.getFileName().toString())
                     .filter(FILES.asMatchPredicate())
