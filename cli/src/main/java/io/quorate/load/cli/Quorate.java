@@ -202,6 +202,9 @@ public final class Quorate implements Runnable {
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         // What begins with @ is a key or a value like any other.
         commandLine.setExpandAtFiles(false);
+        // Otherwise a key such as -hq7Tz would be read as -h and more.
+        commandLine.setPosixClusteredShortOptionsAllowed(false);
+        commandLine.setExecutionStrategy(new Dispatch());
         commandLine.registerConverter(Path.class, Quorate::path);
         commandLine.setParameterExceptionHandler(usageHandler());
         commandLine.setExecutionExceptionHandler(Quorate::onFailure);
