@@ -4,8 +4,10 @@ import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** What to tell a user who has found nothing, perhaps by a habit from another tool. */
 public final class Hints {
@@ -29,28 +31,44 @@ public final class Hints {
     /** {@return a remark on a key that has no value; empty if there is none} */
     public static Optional<String> onAbsent(
             final QuorateClient client, final Item.Kind kind, final byte[] key, final String command) {
-        if (exists(client, kind.other(), key)) {
-            final String ofAtomicKeys = command.equals("watch") ? "watch --atomic" : "atomic " + command;
-            return Optional.of(
-                    kind == Item.Kind.PLAIN
-                            ? "only an atomic key has this name: use 'quorate " + ofAtomicKeys + "'"
-                            : "only a plain key has this name: use 'quorate " + command + "'");
+        return onOtherKind(client, kind, key, command).or(() -> onPattern(key));
+    }
+
+    /** {@return a remark if the other key space has a key of this name} */
+    public static Optional<String> onOtherKind(
+            final QuorateClient client, final Item.Kind kind, final byte[] key, final String command) {
+        if (!exists(client, kind.other(), key).join()) {
+            return Optional.empty();
         }
+        final String ofAtomicKeys = command.equals("watch") ? "watch --atomic" : "atomic " + command;
+        return Optional.of(
+                kind == Item.Kind.PLAIN
+                        ? "only an atomic key has this name: use 'quorate " + ofAtomicKeys + "'"
+                        : "only a plain key has this name: use 'quorate " + command + "'");
+    }
+
+    /** {@return a remark if the key looks like a pattern} */
+    public static Optional<String> onPattern(final byte[] key) {
         return key.length > 0 && key[key.length - 1] == '*'
                 ? Optional.of(
                         "a key is no pattern: for all keys that begin alike, use 'quorate keys PREFIX' or 'quorate delete --prefix'")
                 : Optional.empty();
     }
 
-    /** A hint never fails a command. */
-    static boolean exists(final QuorateClient client, final Item.Kind kind, final byte[] key) {
+    /** False also if it cannot be read: a user may have access to only one key space, and old servers have only one. */
+    static CompletableFuture<Boolean> exists(final QuorateClient client, final Item.Kind kind, final byte[] key) {
         try {
-            final Item item =
-                    kind == Item.Kind.ATOMIC ? Item.of(key, client.atomic().get(key)) : Item.of(key, client.get(key));
-            return item != null && !item.isQueue();
+            final CompletableFuture<Boolean> found = kind == Item.Kind.ATOMIC
+                    ? client.atomic().async().get(key).thenApply(value -> isUsers(Item.of(key, value)))
+                    : client.async().get(key).thenApply(value -> isUsers(Item.of(key, value)));
+            return found.exceptionally(error -> false);
         } catch (final QuorateException e) {
-            return false;
+            return CompletableFuture.completedFuture(false);
         }
+    }
+
+    private static boolean isUsers(final @Nullable Item item) {
+        return item != null && !item.isQueue();
     }
 
     private static String quoted(final String text) {

@@ -19,7 +19,6 @@ import io.quorate.version.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -39,6 +38,7 @@ final class Listing implements NodeScan.Visitor {
     /** A scan of Redis starts over after a failure. If every new start counted as progress, it could go on for ever. */
     private static final int MAX_REDIS_RESTARTS = 3;
 
+    /** So many keys of the other kind are looked up once the listing has found something. Until then, all are: most may be dead. */
     private static final int MAX_OF_OTHER_KIND = 16;
 
     private interface Pass {
@@ -51,7 +51,9 @@ final class Listing implements NodeScan.Visitor {
     private final Pace pace;
     private final Consumer<Item> sink;
     private final Pipeline gets = new Pipeline(GETS_IN_FLIGHT);
-    private final List<byte[]> ofOtherKind = new ArrayList<>();
+    private int lookedUpOfOtherKind;
+    private boolean hasOtherKind;
+    private boolean hasFound;
     private boolean hasProgressed = true;
 
     private int redisRestarts;
@@ -138,7 +140,7 @@ final class Listing implements NodeScan.Visitor {
     public void onValue(final PeerEntry record) {
         advance();
         if (isWanted(Item.Kind.PLAIN, record.key())) {
-            sink.accept(new Item(
+            onFound(new Item(
                     Item.Kind.PLAIN,
                     record.key(),
                     record.value(),
@@ -167,8 +169,12 @@ final class Listing implements NodeScan.Visitor {
 
     private boolean isWanted(final Item.Kind kind, final byte[] key) {
         final boolean hasPrefix = hasPrefix(key, prefix);
-        if (hasPrefix && !kinds.contains(kind) && ofOtherKind.size() < MAX_OF_OTHER_KIND) {
-            ofOtherKind.add(key);
+        if (hasPrefix
+                && !kinds.contains(kind)
+                && !hasOtherKind
+                && (!hasFound || lookedUpOfOtherKind < MAX_OF_OTHER_KIND)) {
+            lookedUpOfOtherKind++;
+            gets.start(() -> Hints.exists(client, kind, key), exists -> hasOtherKind |= exists);
         }
         return hasPrefix && kinds.contains(kind);
     }
@@ -183,11 +189,14 @@ final class Listing implements NodeScan.Visitor {
         return onKind.isEmpty() ? Hints.onPrefix(new String(prefix, StandardCharsets.UTF_8)) : onKind;
     }
 
+    boolean hasOtherKind() {
+        return hasOtherKind;
+    }
+
     /** Empty unless keys of the other kind have the prefix. */
     String hintOnKind() {
-        final Item.Kind other = kinds.iterator().next().other();
-        if (ofOtherKind.stream().anyMatch(key -> Hints.exists(client, other, key))) {
-            return other == Item.Kind.ATOMIC
+        if (hasOtherKind) {
+            return kinds.contains(Item.Kind.PLAIN)
                     ? "; but there are such atomic keys: add --atomic"
                     : "; but there are such plain keys: leave out --atomic";
         }
@@ -204,6 +213,7 @@ final class Listing implements NodeScan.Visitor {
 
     private void onFound(final @Nullable Item item) {
         if (item != null && !item.isQueue()) {
+            hasFound = true;
             sink.accept(item);
         }
     }

@@ -8,6 +8,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -79,8 +80,8 @@ public final class PrefixDelete {
         return prefix != null;
     }
 
-    /** Counts or deletes the keys, and prints the result. */
-    public void run(final QuorateClient client, final ClientOptions options) throws InterruptedException {
+    /** Counts or deletes the keys, prints the result, and returns the exit code. */
+    public int run(final QuorateClient client, final ClientOptions options) throws InterruptedException {
         final Listing listing = new Listing(
                 client,
                 Objects.requireNonNull(prefix).getBytes(StandardCharsets.UTF_8),
@@ -103,6 +104,7 @@ public final class PrefixDelete {
         FutureVersions.requireNone(futureCount);
         // An atomic key that has changed since it was listed is meant to stay.
         HiddenWrites.requireNone(isAtomic ? 0 : changedCount);
+        return isConfirmed && count == 0 && listing.hasOtherKind() ? ExitCode.FAILED : ExitCode.OK;
     }
 
     private void take(final QuorateClient client, final Item item) {

@@ -3,7 +3,6 @@ package io.quorate.load.cli.operation;
 import io.quorate.AtomicKeys;
 import io.quorate.AtomicValue;
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.data.Hints;
 import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.version.Version;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Mixin;
             "  quorate atomic delete --target quorate://127.0.0.1:7001 session/7",
             "",
             "If the condition fails, nothing is changed, and delete exits with 1. Without one, deleting an absent key is"
-                    + " not an error.",
+                    + " not an error, unless a plain key has its name.",
             AtomicOperations.HELP_ON_DOUBT
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -41,10 +40,9 @@ final class AtomicDeleteCommand extends KeyCommand {
                             ? keys.delete(key)
                             : AtomicOperations.requireApplied(key, keys.delete(key, expected)));
             spec.commandLine().getOut().println("deleted, before: " + delete.describeBefore());
-            if (AtomicValue.ABSENT.equals(delete.before())) {
-                Hints.onAbsent(connected, Item.Kind.ATOMIC, key, "delete").ifPresent(this::warn);
-            }
-            return ExitCode.OK;
+            return AtomicValue.ABSENT.equals(delete.before())
+                    ? deletedNothing(connected, Item.Kind.ATOMIC, key)
+                    : ExitCode.OK;
         }
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.load.cli.operation;
 import io.quorate.DeleteResult;
 import io.quorate.QuorateClient;
 import io.quorate.error.ClockSkewException;
-import io.quorate.load.cli.data.Hints;
 import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.data.PrefixDelete;
 import io.quorate.load.cli.program.ExitCode;
@@ -23,7 +22,8 @@ import picocli.CommandLine.Parameters;
             "  quorate delete --target quorate://127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42",
             "  quorate delete --target quorate://127.0.0.1:7001 --prefix junk/ --yes",
             "",
-            "Deleting an absent key is not an error. --prefix reads every key, and needs the permissions of 'quorate keys'."
+            "Deleting an absent key is not an error. But if delete finds nothing while the other key space, plain or atomic,"
+                    + " has a match, it exits with 1. --prefix reads every key, and needs the permissions of 'quorate keys'."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class DeleteCommand extends OperationCommand {
@@ -42,10 +42,10 @@ public final class DeleteCommand extends OperationCommand {
     private int deleteOne(final byte[] bytes) {
         try (QuorateClient connected = connect()) {
             final DeleteResult result = connected.delete(bytes);
-            if (!result.previous().exists()) {
-                Hints.onAbsent(connected, Item.Kind.PLAIN, bytes, "delete").ifPresent(this::warn);
-            }
-            return written(connected, result.version(), result.previous(), result.superseded());
+            final int exitCode = written(connected, result.version(), result.previous(), result.superseded());
+            return result.previous().exists()
+                    ? exitCode
+                    : Math.max(exitCode, deletedNothing(connected, Item.Kind.PLAIN, bytes));
         } catch (final ClockSkewException e) {
             return blocked(e);
         }
@@ -53,8 +53,7 @@ public final class DeleteCommand extends OperationCommand {
 
     private int deleteMany() {
         try (QuorateClient connected = connectForMany(PrefixDelete.IN_FLIGHT)) {
-            many.run(connected, client);
-            return ExitCode.OK;
+            return many.run(connected, client);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCode.INTERRUPTED;

@@ -7,12 +7,15 @@ import io.quorate.QuorateClient;
 import io.quorate.error.ClockSkewException;
 import io.quorate.load.cli.data.FutureVersions;
 import io.quorate.load.cli.data.HiddenWrites;
+import io.quorate.load.cli.data.Hints;
+import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.Version;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -54,6 +57,13 @@ abstract class OperationCommand implements Callable<Integer> {
 
     final void warn(final String message) {
         spec.commandLine().getErr().println("quorate: " + message);
+    }
+
+    /** Explains a delete that has found nothing, and returns the exit code. It fails if the key that was meant may live on. */
+    final int deletedNothing(final QuorateClient connected, final Item.Kind kind, final byte[] key) {
+        final Optional<String> survivor = Hints.onOtherKind(connected, kind, key, "delete");
+        survivor.or(() -> Hints.onPattern(key)).ifPresent(this::warn);
+        return survivor.isPresent() ? ExitCode.FAILED : ExitCode.OK;
     }
 
     /** Prints the result of a write, and returns the exit code. */

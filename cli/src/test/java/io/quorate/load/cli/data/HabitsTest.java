@@ -9,6 +9,7 @@ import io.quorate.server.NodeServer;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +28,14 @@ final class HabitsTest {
             client.put("user:1", "Ada");
             client.put("star*1", "literal");
             client.atomic().put("session", "Ada");
+            // A listing meets dead atomic keys too, in no order.
+            for (int i = 0; i < 200; i++) {
+                client.atomic().put("token/" + i, "revoked");
+                client.atomic().delete("token/" + i);
+            }
+            client.atomic().put("token/live", "valid");
+            client.atomic().put("gone/1", "revoked");
+            client.atomic().delete("gone/1");
         }
     }
 
@@ -44,12 +53,17 @@ final class HabitsTest {
             delete --prefix=user:* --yes  | 0 | deleted 0 plain keys; a prefix is no pattern
             delete user:*                 | 0 | a key is no pattern
             get session                   | 1 | use 'quorate atomic get'
-            delete session                | 0 | use 'quorate atomic delete'
+            delete session                | 1 | use 'quorate atomic delete'
             keys sess                     | 0 | add --atomic
             delete --prefix=sess          | 0 | add --atomic
+            delete --prefix=sess --yes    | 1 | add --atomic
+            delete --prefix=token/ --yes  | 1 | add --atomic
+            delete --prefix=gone/ --yes   | 0 | deleted 0 plain keys
+            delete --prefix=user: --atomic --yes | 1 | leave out --atomic
+            delete nobody                 | 0 | before: nothing
             keys --atomic user:           | 0 | leave out --atomic
             atomic get user:1             | 1 | use 'quorate get'
-            atomic delete user:1          | 0 | use 'quorate delete'
+            atomic delete user:1          | 1 | use 'quorate delete'
             delete --prefix=user:         | 0 | would delete 1 plain key. Add --yes
             delete --prefix= --yes        | 2 | --prefix is empty
             delete --prefix=u user:1      | 2 | remove one
@@ -64,5 +78,13 @@ final class HabitsTest {
 
         assertEquals(exitCode, result.exitCode(), result::toString);
         assertTrue((result.out() + result.err()).contains(says), result::toString);
+    }
+
+    @Test
+    void shouldTakeAnyTextWhenItFollowsTwoHyphens() {
+        Cli.run("put", "--target=" + url, "--", "-hq7Tz", "-V").expect(0, "put version");
+
+        assertEquals(
+                "-V", Cli.run("get", "--target=" + url, "--raw", "--", "-hq7Tz").out());
     }
 }
