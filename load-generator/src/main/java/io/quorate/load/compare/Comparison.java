@@ -18,8 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param base seconds of load of each run of the base side
  * @param candidate seconds of load of each run of the candidate's side
  * @param metrics what was compared, by type of operation
+ * @param unmatchedLimits the limits that judge nothing, because a side lacks their operation
  */
-public record Comparison(double confidence, List<Integer> base, List<Integer> candidate, List<ComparedMetric> metrics) {
+public record Comparison(
+        double confidence,
+        List<Integer> base,
+        List<Integer> candidate,
+        List<ComparedMetric> metrics,
+        List<String> unmatchedLimits) {
 
     private static final double SECONDS_PER_MINUTE = 60;
     private static final double HOPELESS = 100;
@@ -29,6 +35,7 @@ public record Comparison(double confidence, List<Integer> base, List<Integer> ca
         base = List.copyOf(base);
         candidate = List.copyOf(candidate);
         metrics = List.copyOf(metrics);
+        unmatchedLimits = List.copyOf(unmatchedLimits);
     }
 
     /**
@@ -65,7 +72,7 @@ public record Comparison(double confidence, List<Integer> base, List<Integer> ca
             metrics.addAll(new OneType(type, series(base, type), series(candidate, type), haveEqualArrivals)
                     .compare(gate, confidence));
         }
-        return new Comparison(confidence, lengths(base), lengths(candidate), metrics);
+        return new Comparison(confidence, lengths(base), lengths(candidate), metrics, gate.unmatched(types));
     }
 
     /** Runs of which none had operations of the type take no part in it. */
@@ -90,11 +97,6 @@ public record Comparison(double confidence, List<Integer> base, List<Integer> ca
         return metrics.stream()
                 .filter(metric -> metric.decides() && metric.judgement() == judgement)
                 .count();
-    }
-
-    /** {@return whether the runs have any of the gate's metrics in common} */
-    public boolean isDecided() {
-        return metrics.stream().anyMatch(ComparedMetric::decides);
     }
 
     /** Operations of one type on both sides. */

@@ -37,6 +37,7 @@ public final class ComparisonJson {
         members.put("exitCode", exitCode);
         members.put("regressions", comparison.count(Judgement.REGRESSION));
         members.put("inconclusive", comparison.count(Judgement.INCONCLUSIVE));
+        members.put("unmatchedLimits", comparison.unmatchedLimits());
         members.put("confidence", comparison.confidence());
         members.put("base", runs(base, comparison.base()));
         members.put("candidate", runs(candidate, comparison.candidate()));

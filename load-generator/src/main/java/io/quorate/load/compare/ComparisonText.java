@@ -30,6 +30,10 @@ public final class ComparisonText {
         if (comparison.metrics().stream().anyMatch(metric -> !metric.decides())) {
             lines.add("(shown): does not decide; choose deciding metrics with --fail-if");
         }
+        for (final String limit : comparison.unmatchedLimits()) {
+            lines.add(
+                    "not judged: " + limit + " matches no operation of both sides; name one of the table in --fail-if");
+        }
         lines.add(sum(comparison));
         return lines;
     }
@@ -92,8 +96,8 @@ public final class ComparisonText {
     private static String sum(final Comparison comparison) {
         final long regressions = comparison.count(Judgement.REGRESSION);
         final long inconclusive = comparison.count(Judgement.INCONCLUSIVE);
-        if (!comparison.isDecided()) {
-            return "no metric of --fail-if exists on both sides";
+        if (regressions == 0 && !comparison.unmatchedLimits().isEmpty()) {
+            return "a limit was not judged, so a regression is not ruled out";
         }
         if (regressions == 0 && inconclusive > 0) {
             return inconclusive + " inconclusive, so a regression is not ruled out";

@@ -87,7 +87,8 @@ public final class Evidence {
                 comparison.confidence(),
                 comparison.base(),
                 comparison.candidate(),
-                comparison.metrics().stream().map(this::limit).toList());
+                comparison.metrics().stream().map(this::limit).toList(),
+                comparison.unmatchedLimits());
     }
 
     private ComparedMetric limit(final ComparedMetric compared) {

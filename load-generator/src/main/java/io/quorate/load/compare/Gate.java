@@ -4,6 +4,8 @@ import io.quorate.load.workload.OperationType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,7 @@ public final class Gate {
     }
 
     /** How much worse a metric may become, of one type of operation or of all. */
-    private record Limit(@Nullable String type, Metric metric, double tolerance) {}
+    private record Limit(String text, @Nullable String type, Metric metric, double tolerance) {}
 
     /**
      * Reads limits such as {@code rt.p99>10%,get:rt.p50>5%,throughput<-3%}.
@@ -40,7 +42,14 @@ public final class Gate {
     public static Gate parse(final String text) {
         final List<Limit> limits = new ArrayList<>();
         for (final String part : text.split(",", -1)) {
-            limits.add(limit(part.strip()));
+            final Limit limit = limit(part.strip());
+            for (final Limit earlier : limits) {
+                if (earlier.metric() == limit.metric() && Objects.equals(earlier.type(), limit.type())) {
+                    throw new IllegalArgumentException(
+                            "\"" + earlier.text() + "\" and \"" + limit.text() + "\" limit the same metric: keep one");
+                }
+            }
+            limits.add(limit);
         }
         return new Gate(List.copyOf(limits));
     }
@@ -76,7 +85,15 @@ public final class Gate {
         if (tolerance < 0 || (isBelow && tolerance >= 1)) {
             throw new IllegalArgumentException("\"" + text + "\" allows an improvement only, or is below -100%");
         }
-        return new Limit(type, metric, tolerance);
+        return new Limit(text, type, metric, tolerance);
+    }
+
+    /** The limits that apply to none of these types of operation. */
+    List<String> unmatched(final Set<String> types) {
+        return limits.stream()
+                .filter(limit -> limit.type() == null ? types.isEmpty() : !types.contains(limit.type()))
+                .map(Limit::text)
+                .toList();
     }
 
     /** Whether the metric decides. */

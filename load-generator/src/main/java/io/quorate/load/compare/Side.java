@@ -113,7 +113,7 @@ final class Side {
         }
         final Histogram all = Histograms.empty();
         runs.forEach(run -> all.add(run.total()));
-        return all.getValueAtPercentile(metric.quantile() * 100);
+        return all.getTotalCount() == 0 ? Double.NaN : all.getValueAtPercentile(metric.quantile() * 100);
     }
 
     long responses() {

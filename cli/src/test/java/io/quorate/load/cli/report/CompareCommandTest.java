@@ -112,7 +112,41 @@ class CompareCommandTest {
         final Cli.Result result =
                 Cli.run("compare", "--fail-if", "put:rt.p99>40%", gets("base", 1, 1), gets("same", 2, 1));
         assertEquals(ExitCode.NOT_COMPARABLE, result.exitCode(), result.toString());
-        assertTrue(result.out().contains("no metric of --fail-if exists"), result.out());
+        assertTrue(result.out().contains("not judged: put:rt.p99>40%"), result.out());
+    }
+
+    @Test
+    void shouldNotPassWhenOneOfSeveralLimitsMatchesNothing() throws IOException {
+        final String base = gets("base", 1, 1);
+        final String same = gets("same", 2, 1);
+        final String limits = "--fail-if=put:rt.p50>5%,errors>0.1%";
+
+        Cli.run("compare", limits, base, same)
+                .expect(ExitCode.NOT_COMPARABLE, "not judged: put:rt.p50>5% .*a regression is not ruled out");
+        assertEquals(
+                "put:rt.p50>5%",
+                Json.at(
+                        Json.object(
+                                Cli.run("compare", limits, "--json", base, same).out()),
+                        "unmatchedLimits/0"));
+        Cli.run("compare", limits.replace("put:", "get:"), base, same).expect(ExitCode.OK, "no regression");
+        Cli.run("compare", "--fail-if=rt.p50>50%,rt.p50>5%", base, same)
+                .expect(ExitCode.USAGE, "limit the same metric");
+    }
+
+    @Test
+    void shouldShowNoTimeWhenEveryOperationOfASideFailed() throws IOException {
+        final Path failed = new RecordedFolders()
+                .write(
+                        temp.resolve("failed"),
+                        List.of(new Operation(0, OperationType.GET, Outcome.FAULT, 0, 1_000, 0)),
+                        SECONDS);
+
+        final Cli.Result result = Cli.run("compare", gets("base", 1, 1), failed.toString());
+
+        assertTrue(
+                result.out().lines().anyMatch(line -> line.matches("get +rt.p50 ms +[\\d.]+ -> +- +- .*")),
+                result::toString);
     }
 
     @Test

@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
             "  quorate compare --fail-if \"rt.p99>10%%,get:rt.p50>5%%\" b1 b2 b3 -- c1 c2 c3",
             "",
             "Exit code 4 means that the candidate had violations; "
-                    + "1 means a regression; 6 means that a deciding metric is inconclusive, or that the runs are"
+                    + "1 means a regression; 6 means that a deciding metric is inconclusive, that a limit matches no operation, or that the runs are"
                     + " not comparable."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -134,7 +134,9 @@ public final class CompareCommand implements Callable<Integer> {
         final Comparison comparison = judgesAllTimes ? measured : evidence.limit(measured);
         final LoadVerdict verdict = evidence.verdict()
                 .with(Trouble.REGRESSIONS, comparison.count(Judgement.REGRESSION))
-                .with(Trouble.INCONCLUSIVE, !comparison.isDecided() || comparison.count(Judgement.INCONCLUSIVE) > 0);
+                .with(
+                        Trouble.INCONCLUSIVE,
+                        !comparison.unmatchedLimits().isEmpty() || comparison.count(Judgement.INCONCLUSIVE) > 0);
         final int exitCode = verdict.exitCode();
         final PrintWriter out = spec.commandLine().getOut();
         if (isJson) {
