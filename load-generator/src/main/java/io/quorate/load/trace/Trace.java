@@ -37,6 +37,7 @@ public final class Trace {
     private final TraceKeys keys;
     private final OperationCounts counts = new OperationCounts();
     private final SecondCounts seconds = new SecondCounts();
+    private final Disorder disorder = new Disorder();
     private final Lengths keyLengths = new Lengths();
     private final Lengths writtenLengths = new Lengths();
     private final Lengths firstLengths = new Lengths();
@@ -126,6 +127,7 @@ public final class Trace {
         counts.add(Objects.requireNonNull(current), 1);
         lastNs = reader.timeNs();
         seconds.add(lastNs);
+        disorder.add(reader.line(), lastNs, reader.lagNs());
 
         if (action == Action.PUT) {
             writtenLengths.add(reader.size(), reader.line());
@@ -211,6 +213,11 @@ public final class Trace {
     /** {@return whether it tells when its operations happened} */
     public boolean hasTimes() {
         return hasTimes;
+    }
+
+    /** {@return why its order does not allow a replay at the recorded times; null if it does} */
+    public @Nullable String disorder() {
+        return disorder.problem();
     }
 
     /** {@return whether it was read to its end} */

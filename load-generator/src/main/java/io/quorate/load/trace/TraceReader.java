@@ -44,6 +44,7 @@ public final class TraceReader implements AutoCloseable {
     private long originNs = -1;
     private long timeNs;
     private long linesOutOfOrder;
+    private long lagNs;
 
     /**
      * Opens a trace.
@@ -98,7 +99,8 @@ public final class TraceReader implements AutoCloseable {
         if (originNs < 0) {
             originNs = entry.timeNs;
         }
-        if (entry.timeNs - originNs < timeNs) {
+        lagNs = Math.max(0, timeNs - (entry.timeNs - originNs));
+        if (lagNs > 0) {
             linesOutOfOrder++;
         } else {
             timeNs = entry.timeNs - originNs;
@@ -255,6 +257,11 @@ public final class TraceReader implements AutoCloseable {
     /** {@return the number of its line, from 1} */
     public long line() {
         return lines.number();
+    }
+
+    /** By how much the current line is earlier than one above it; 0 if it is in order. */
+    long lagNs() {
+        return lagNs;
     }
 
     /** How many lines so far had an earlier time than one before them. */

@@ -127,6 +127,12 @@ public final class TraceOptions {
         if (isTimed() && !trace.hasTimes()) {
             throw new UsageError(spec, "--trace=" + file + " has no column with times: replay it with --rate");
         }
+        if (isTimed() && trace.disorder() != null) {
+            throw new UsageError(
+                    spec,
+                    "--trace=" + file + ": " + trace.disorder()
+                            + "; sort the lines by time, or replay them in their order with --rate");
+        }
         if (!trace.isWhole() && operations == null && !ResolvedConfig.isSet(command(), "duration")) {
             throw new UsageError(
                     spec,
