@@ -64,8 +64,8 @@ class TransportOptionTest {
             ring --target=127.0.0.1:1 --transport=direct --redis-user=a  | --redis-user is for Redis servers
             ring --target=127.0.0.1:1 --transport=direct --token-file=t  | --token-file needs encryption
             ring --target=127.0.0.1:1 --transport=direct --tls-ca=none   | --tls-ca=none
-            run --target=inprocess --transport=direct                    | has no connections: leave out --transport
-            run --target=noop --idle=poll                                | has no connections: leave out --idle
+            run --target=inprocess --transport=direct                    | --transport has no effect on --target=inprocess
+            run --target=noop --idle=poll                                | --idle has no effect on --target=noop
             node --listen=127.0.0.1:0 --idle=yield                       | expected one of
             node --listen=127.0.0.1:0 --max-connections=0                | --max-connections=0 must
             node --listen=127.0.0.1:0 --max-connections-per-client=0     | --max-connections-per-client=0 must

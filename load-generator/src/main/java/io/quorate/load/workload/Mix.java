@@ -164,6 +164,11 @@ public final class Mix {
         return included().stream().anyMatch(type -> type != OperationType.GET && type != OperationType.MGET);
     }
 
+    /** {@return whether every operation inserts a key} */
+    public boolean onlyInserts() {
+        return insertWeight == allWeights;
+    }
+
     /** {@return whether some operations insert keys} */
     public boolean hasInserts() {
         return insertWeight > 0;

@@ -1,6 +1,7 @@
 package io.quorate.load.cli.data;
 
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.option.Exclusion;
 import io.quorate.load.cli.option.HashKeyFile;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.UsageError;
@@ -79,7 +80,18 @@ public final class ExportCommand extends ListingCommand {
         }
     }
 
+    /** The backups tell how their keys were placed. Only the secret of a keyed hash is not in them. */
+    private void refuseOptionsOfClients() {
+        for (final OptionSpec option :
+                Objects.requireNonNull(spec.mixins().get("options")).options()) {
+            if (!option.longestName().startsWith("--hash")) {
+                Exclusion.check(spec, BackupScan.OPTION, option.longestName());
+            }
+        }
+    }
+
     private void readBackups(final Output out) {
+        refuseOptionsOfClients();
         final Path hashKeyFile = spec.findOption("--hash-key-file").getValue();
         final Instant now = Instant.now();
         final byte[] prefix = prefix();

@@ -3,12 +3,15 @@ package io.quorate.load.cli.data;
 import com.google.gson.JsonObject;
 import io.quorate.QuorateClient;
 import io.quorate.engine.internal.atomic.LeaseQueue;
+import io.quorate.load.cli.option.Exclusion;
 import io.quorate.load.cli.option.Numbers;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Lists keys. */
 @Command(
@@ -45,10 +48,15 @@ public final class KeysCommand extends ListingCommand {
             description = "Print a JSON object for each key, with all that --long has, or one for the summary.")
     private boolean isJson;
 
+    @Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it
+    private CommandSpec spec;
+
     private long count;
 
     @Override
     String print(final Output out) throws InterruptedException {
+        Exclusion.check(spec, "--summary", "--long");
         try (QuorateClient client = connect()) {
             return print(client, out);
         }

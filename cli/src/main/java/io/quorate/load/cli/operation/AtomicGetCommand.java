@@ -4,6 +4,7 @@ import io.quorate.AtomicValue;
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.data.Hints;
 import io.quorate.load.cli.data.Item;
+import io.quorate.load.cli.option.Exclusion;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.validation.KeyText;
 import picocli.CommandLine.Command;
@@ -33,6 +34,7 @@ final class AtomicGetCommand extends KeyCommand {
 
     @Override
     int call(final byte[] key) {
+        Exclusion.check(spec, "--json", "--raw");
         try (QuorateClient connected = connect()) {
             final AtomicValue found =
                     AtomicOperations.explained(() -> connected.atomic().get(key));

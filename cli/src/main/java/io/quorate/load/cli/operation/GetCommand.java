@@ -6,6 +6,7 @@ import io.quorate.GetResult;
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.data.Hints;
 import io.quorate.load.cli.data.Item;
+import io.quorate.load.cli.option.Exclusion;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.validation.KeyText;
 import picocli.CommandLine.Command;
@@ -32,6 +33,7 @@ public final class GetCommand extends KeyCommand {
 
     @Override
     int call(final byte[] bytes) {
+        Exclusion.check(spec, "--json", "--raw");
         try (QuorateClient connected = connect()) {
             final GetResult result = connected.get(bytes);
             if (isFromTheFuture(result.version())) {

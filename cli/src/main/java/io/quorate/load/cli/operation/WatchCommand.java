@@ -11,6 +11,7 @@ import io.quorate.load.cli.data.Hints;
 import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.data.ItemJson;
 import io.quorate.load.cli.data.SafeText;
+import io.quorate.load.cli.option.Exclusion;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
@@ -63,6 +64,7 @@ public final class WatchCommand extends KeyCommand {
 
     @Override
     int call(final byte[] key) {
+        Exclusion.check(spec, "--json", "--raw");
         if (count != null && count < 1) {
             throw new UsageError(spec, "--count=" + count + " must be 1 or more: leave it out to run until Ctrl-C");
         }

@@ -67,6 +67,7 @@ final class LoadModelOptions {
         if (closed == null) {
             return;
         }
+        PacingOptions.rejectForClosedLoop(spec);
         if (closed < 1 || closed > PacingOptions.MAX_IN_FLIGHT) {
             throw new UsageError(spec, "--closed=" + closed + " must be 1 to " + PacingOptions.MAX_IN_FLIGHT);
         }

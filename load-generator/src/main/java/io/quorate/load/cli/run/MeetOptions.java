@@ -1,6 +1,7 @@
 package io.quorate.load.cli.run;
 
 import io.quorate.load.cli.option.Durations;
+import io.quorate.load.cli.option.load.IneffectiveOption;
 import io.quorate.load.cli.option.load.LoadTestOptions;
 import io.quorate.load.cli.option.load.ShardOptions;
 import io.quorate.load.cli.program.CommandFailure;
@@ -55,6 +56,7 @@ final class MeetOptions {
     /** Checks the options before anything is opened. */
     void check(final ShardOptions shard, final boolean hasStart) {
         if (address == null) {
+            IneffectiveOption.reject(spec, "meet-timeout", "has no effect without --meet");
             return;
         }
         if (!shard.isShard()) {

@@ -1,6 +1,7 @@
 package io.quorate.load.cli.search;
 
 import io.quorate.load.cli.option.Durations;
+import io.quorate.load.cli.option.load.IneffectiveOption;
 import io.quorate.load.cli.option.load.PacingOptions;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.search.ClosedSweep;
@@ -123,6 +124,10 @@ public final class SweepCommand extends ProbeCommand {
                     spec,
                     "--closed with inserts, mix=" + mix
                             + ": the number of keys would have no limit; use --rates, or quorate run --closed with --ops");
+        }
+        if (rates == null) {
+            PacingOptions.rejectForClosedLoop(spec);
+            IneffectiveOption.reject(spec, "settle", "has no effect with --closed");
         }
         checkLength("--duration", duration);
         checkLength("--settle", settle);

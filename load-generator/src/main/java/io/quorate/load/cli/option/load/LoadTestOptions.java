@@ -108,12 +108,17 @@ public final class LoadTestOptions {
     /** Returns the workload; an invalid option is a usage error. */
     public Workload newWorkload() {
         final Capabilities limits = TargetRules.limits(client, target());
-        return workload.workload(limits.maxKeyBytes(), limits.maxValueBytes());
+        return checked(workload.workload(limits.maxKeyBytes(), limits.maxValueBytes()));
     }
 
     /** Returns the workload of a trace, which is given the sizes for values of unknown length. */
     Workload newWorkload(final Function<ValueSizes, Replay> replay) {
-        return workload.replay(TargetRules.limits(client, target()).maxValueBytes(), replay);
+        return checked(workload.replay(TargetRules.limits(client, target()).maxValueBytes(), replay));
+    }
+
+    private Workload checked(final Workload planned) {
+        WorkloadRules.check(spec, planned, client, target());
+        return planned;
     }
 
     /** What the options leave to this program or to the target, by option name. */

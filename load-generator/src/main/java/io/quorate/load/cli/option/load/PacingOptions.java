@@ -155,6 +155,11 @@ public final class PacingOptions {
         return Schedule.of(arrival, seed, ramp.isZero() ? profile : profile.ramped(ramp.toNanos()));
     }
 
+    /** A closed loop sends when an operation ends, so its threads wait for no time. */
+    public static void rejectForClosedLoop(final CommandSpec spec) {
+        IneffectiveOption.reject(spec, "wait", "has no effect with --closed");
+    }
+
     /** Checks a rate. */
     public void checkRate(final String option, final double rate) {
         if (!(rate > 0 && rate <= MAX_RATE)) {

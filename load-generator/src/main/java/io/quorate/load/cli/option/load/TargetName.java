@@ -130,6 +130,11 @@ public final class TargetName {
         return kind;
     }
 
+    /** Whether Quorate's client talks to it. */
+    boolean isQuorate() {
+        return kind == Kind.SERVERS || kind == Kind.LOCAL || kind == Kind.IN_PROCESS;
+    }
+
     /** {@return whether it was there before the command and stays, so that it may hold keys} */
     public boolean isLasting() {
         return kind == Kind.SERVERS || kind == Kind.PLUGIN || data != null;

@@ -3,7 +3,6 @@ package io.quorate.load.cli.option.load;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.ConnectionOptions;
-import io.quorate.load.cli.option.IdleOption;
 import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.option.TlsOptions;
 import io.quorate.load.cli.option.TransportKind;
@@ -12,11 +11,11 @@ import io.quorate.load.config.ResolvedConfig;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
-import io.quorate.transport.IdleStrategy;
 import io.quorate.validation.KeyValuePolicy;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +35,8 @@ public final class TargetRules {
     private static final int MAX_PLUGIN_VALUE_BYTES = 512 << 20;
 
     private static final String TRANSPORT = "transport";
+    private static final String ZONE = "client-zone";
+    private static final List<String> OF_CONNECTIONS = List.of(TRANSPORT, "idle", "legacy");
     private static final Set<String> OF_ALL_TARGETS = Set.of("--timeout", "--dial-timeout");
 
     private TargetRules() {}
@@ -65,9 +66,9 @@ public final class TargetRules {
                             spec, "--target=" + target.text() + " has no connections to encrypt: leave out --tls");
                 }
             }
-            case PLUGIN -> checkForPlugin(spec, target);
             default -> {}
         }
+        rejectIneffective(spec, target);
     }
 
     private static void chooseTransport(
@@ -79,23 +80,9 @@ public final class TargetRules {
                     reach.preferDirect();
                 }
             }
-            case PLUGIN -> reach.ignoreDirect();
-            case IN_PROCESS, NO_OP, SIMULATED -> {
-                if (reach.transportKind() == TransportKind.DIRECT) {
-                    refuseOnCommandLine(command, "--" + TRANSPORT, target);
-                }
-                if (reach.idle() != IdleStrategy.SLEEP) {
-                    refuseOnCommandLine(command, IdleOption.NAME, target);
-                }
-                // The file of a run with its own nodes can be repeated against these targets.
-                reach.ignoreDirect();
-            }
-        }
-    }
 
-    private static void refuseOnCommandLine(final CommandSpec command, final String option, final TargetName target) {
-        if (command.commandLine().getParseResult().hasMatchedOption(option)) {
-            throw new UsageError(command, "--target=" + target.text() + " has no connections: leave out " + option);
+            // The file of a run with its own nodes can be repeated against these targets.
+            case PLUGIN, IN_PROCESS, NO_OP, SIMULATED -> reach.ignoreDirect();
         }
     }
 
@@ -104,21 +91,40 @@ public final class TargetRules {
         return Map.of(TRANSPORT, OptionNames.value(reach.transportKind()), "idle", OptionNames.value(reach.idle()));
     }
 
-    private static void checkForPlugin(final CommandSpec spec, final TargetName target) {
-        for (final OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
-            if (TlsOptions.has(option.longestName())) {
-                throw new UsageError(
-                        spec,
-                        option.longestName() + " has no effect on " + target.text() + ": write "
-                                + option.longestName().substring(2) + "=... into the URL, after a ?");
+    private static void rejectIneffective(final CommandSpec spec, final TargetName target) {
+        final String onTarget = "has no effect on --target=" + target.text();
+        switch (target.kind()) {
+            case SERVERS -> {}
+            case LOCAL -> IneffectiveOption.reject(spec, ZONE, onTarget + ", whose nodes have no zones");
+            case IN_PROCESS -> {
+                IneffectiveOption.reject(spec, ZONE, onTarget + ", whose nodes have no zones");
+                OF_CONNECTIONS.forEach(
+                        name -> IneffectiveOption.reject(spec, name, onTarget + ", which has no connections"));
             }
-            if (quorateOnly().contains(option.longestName())) {
-                throw new UsageError(
-                        spec,
-                        option.longestName() + " is only for clusters of Quorate nodes, not for " + target.text()
-                                + ": leave it out");
-            }
+            // --binary sets the limits of their keys and values.
+            case NO_OP, SIMULATED ->
+                quorateOnly().stream()
+                        .filter(option -> !option.equals("--binary"))
+                        .forEach(option -> IneffectiveOption.reject(
+                                spec, option.substring(2), onTarget + ", which is no Quorate cluster"));
+            case PLUGIN -> quorateOnly().forEach(option -> rejectForPlugin(spec, option, target));
         }
+    }
+
+    private static void rejectForPlugin(final CommandSpec spec, final String option, final TargetName target) {
+        final String name = option.substring(2);
+        if (!TlsOptions.has(option)) {
+            IneffectiveOption.reject(spec, name, "is only for clusters of Quorate nodes, not for " + target.text());
+            return;
+        }
+        final String problem = "has no effect on " + target.text();
+        final String advice = "write " + name + "=... into the URL, after a ?";
+        final String where = IneffectiveOption.whereChosen(spec, name);
+        // The file means this very target, whose password would be sent unencrypted.
+        if (where != null && !IneffectiveOption.isTyped(spec, "target")) {
+            throw new UsageError(spec, where + ": " + name + " " + problem + ": " + advice);
+        }
+        IneffectiveOption.reject(spec, name, problem, advice);
     }
 
     /** The quorums in effect, and what a target decides: its password is not shown, and what it would ignore has no value. */
@@ -135,7 +141,7 @@ public final class TargetRules {
 
     /** Options that only the client of a Quorate cluster understands. */
     private static Set<String> quorateOnly() {
-        final Set<String> names = new HashSet<>();
+        final Set<String> names = new LinkedHashSet<>();
         for (final OptionSpec option :
                 new CommandLine(new OnlyClientOptions()).getCommandSpec().options()) {
             names.add(option.longestName());

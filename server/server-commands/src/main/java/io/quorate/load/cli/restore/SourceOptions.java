@@ -1,5 +1,6 @@
 package io.quorate.load.cli.restore;
 
+import io.quorate.load.cli.option.Exclusion;
 import io.quorate.load.cli.option.ServerList;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.ring.NodeDescriptor;
@@ -62,6 +63,7 @@ final class SourceOptions {
         if (from == null && isPlaintext) {
             throw new UsageError(spec, "--from-plaintext is only for " + RunningCluster.OPTION + ": leave it out");
         }
+        Exclusion.check(spec, RunningCluster.OPTION, "--from-tombstone-grace");
         if (from != null && rules.listsMembers()) {
             throw new UsageError(spec, MemberLists.OPTION + " is only for backups: leave it out");
         }
