@@ -15,8 +15,8 @@ import org.HdrHistogram.Histogram;
  */
 public record Staleness(long reads, long stale, Histogram age, Histogram behind) {
 
-    /** {@return the share of reads that were stale, 0 to 1; 0 if nothing was read} */
+    /** {@return the share of reads that were stale, 0 to 1; NaN if nothing was read} */
     public double rate() {
-        return reads == 0 ? 0 : (double) stale / reads;
+        return (double) stale / reads;
     }
 }

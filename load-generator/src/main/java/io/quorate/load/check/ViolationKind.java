@@ -35,7 +35,7 @@ public enum ViolationKind {
     }
 
     /** Whether a cluster without ordering guarantees may answer this way. */
-    boolean isAgeOnly() {
+    public boolean isAgeOnly() {
         return this == STALE || this == RESURRECTED || this == INVERSION || this == LOST;
     }
 }

@@ -76,7 +76,10 @@ final class Consistency {
 
     private static JsonArray labelled(final JsonObject check, final String prefix) {
         final JsonObject named = new JsonObject();
-        check.asMap().forEach((name, value) -> named.add(prefix + LABELS.getOrDefault(name, name), grouped(value)));
+        check.asMap()
+                .forEach((name, value) -> named.add(
+                        prefix + LABELS.getOrDefault(name, name),
+                        value.isJsonNull() ? new JsonPrimitive("not measured") : grouped(value)));
         return MemberText.pairs(named);
     }
 

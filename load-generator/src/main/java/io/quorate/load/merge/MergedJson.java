@@ -200,9 +200,8 @@ final class MergedJson {
         }
         if (sums.has(OFFERED)) {
             sums.addProperty(MEASURED, measuredNs(shards));
-            sums.addProperty(
-                    "offeredPerSecond",
-                    RunSummary.perSecond((long) Members.number(sums, OFFERED, 0), measuredNs(shards)));
+            final double perSecond = RunSummary.perSecond((long) Members.number(sums, OFFERED, 0), measuredNs(shards));
+            sums.addProperty("offeredPerSecond", Double.isNaN(perSecond) ? null : perSecond);
         }
         sums.add("lateness", lateness(latenesses));
         return sums;
@@ -212,7 +211,7 @@ final class MergedJson {
         JsonElement greatest = null;
         for (final Shard shard : shards) {
             final JsonElement value = Members.object(shard.json(), "load").get(member);
-            if (value != null && (greatest == null || value.getAsDouble() > greatest.getAsDouble())) {
+            if (value instanceof JsonPrimitive && (greatest == null || value.getAsDouble() > greatest.getAsDouble())) {
                 greatest = value;
             }
         }

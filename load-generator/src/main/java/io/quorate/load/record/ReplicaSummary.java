@@ -59,7 +59,7 @@ public record ReplicaSummary(
      * How often a node was the slowest of a quorum.
      *
      * @param node one of {@link #nodes}
-     * @return share of all successful operations, 0 if there are none
+     * @return share of all successful operations on plain keys, NaN if there are none
      */
     public double shareSlowestInQuorum(final Node node) {
         return share(
@@ -71,13 +71,13 @@ public record ReplicaSummary(
      * How often a node answered last.
      *
      * @param node one of {@link #nodes}
-     * @return share of all operations of which every send was answered, 0 if there are none
+     * @return share of all operations of which every send was answered, NaN if there are none
      */
     public double shareLast(final Node node) {
         return share(node.last(), nodes.stream().mapToLong(Node::last).sum());
     }
 
     private static double share(final long part, final long whole) {
-        return whole == 0 ? 0 : (double) part / whole;
+        return (double) part / whole;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.load.report;
 
+import com.google.gson.JsonNull;
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSummary;
 import io.quorate.load.check.Staleness;
@@ -148,8 +149,9 @@ public final class CheckText {
         members.put("violations", summary.violationCount());
         members.put("kinds", kinds);
         final Staleness staleness = summary.staleness();
-        members.put("stale", staleness.stale());
-        members.put("staleRate", staleness.rate());
+        final boolean isJudged = summary.mode().knowsOrder();
+        members.put("stale", isJudged ? staleness.stale() : JsonNull.INSTANCE);
+        members.put("staleRate", isJudged ? staleness.rate() : Double.NaN);
         if (staleness.stale() > 0) {
             members.put("staleAgeP50Ns", staleness.age().getValueAtPercentile(P50));
             members.put("staleAgeP99Ns", staleness.age().getValueAtPercentile(P99));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param succeeded operations, for each client
  * @param conflicts rounds on atomic keys that were lost to a rival; null if the target has no such count
- * @param slowestShare the part of all successes, 0 to 1, of the client that is furthest below its fair share
+ * @param slowestShare the part of all successes, 0 to 1, of the client that is furthest below its fair share; NaN if nothing succeeded
  * @param fairShare what that client would have if all were equally fast
  */
 public record ClientShares(List<Long> succeeded, @Nullable Long conflicts, double slowestShare, double fairShare) {
@@ -36,7 +36,7 @@ public record ClientShares(List<Long> succeeded, @Nullable Long conflicts, doubl
                 .min(Comparator.comparingDouble(client -> succeeded.get(client) / fairShareOf(plan, client)))
                 .orElseThrow();
         return new ClientShares(
-                succeeded, conflicts, (double) succeeded.get(slowest) / Math.max(1, total), fairShareOf(plan, slowest));
+                succeeded, conflicts, (double) succeeded.get(slowest) / total, fairShareOf(plan, slowest));
     }
 
     /** In a closed loop, some clients may have one more operation in flight than the others. */
@@ -74,6 +74,6 @@ public record ClientShares(List<Long> succeeded, @Nullable Long conflicts, doubl
 
     /** {@return the slowest client's share, beside its fair one} */
     public String shareText() {
-        return String.format(Locale.ROOT, "%.2f%% (fair: %.2f%%)", PERCENT * slowestShare, PERCENT * fairShare);
+        return Figure.text("%.2f%%", PERCENT * slowestShare) + Figure.text(" (fair: %.2f%%)", PERCENT * fairShare);
     }
 }

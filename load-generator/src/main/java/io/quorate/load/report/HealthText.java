@@ -25,8 +25,8 @@ public final class HealthText {
         return String.format(
                 Locale.ROOT,
                 "  hiccups p99.9 %s, max %s ms; %,d GC pauses, the longest %s ms; CPU %s, machine %s busy, steal %s",
-                Times.ms(hiccups.getValueAtPercentile(P999)),
-                Times.ms(hiccups.getMaxValue()),
+                hiccups.getTotalCount() == 0 ? "-" : Times.ms(hiccups.getValueAtPercentile(P999)),
+                hiccups.getTotalCount() == 0 ? "-" : Times.ms(hiccups.getMaxValue()),
                 health.gcPauses(),
                 Times.ms(health.gcLongestNs()),
                 percent(health.ownCpuShare()),

@@ -1,5 +1,6 @@
 package io.quorate.load.report;
 
+import com.google.gson.JsonNull;
 import io.quorate.load.record.ReplicaOutage;
 import io.quorate.load.record.ReplicaSummary;
 import io.quorate.load.record.ReplicaTraffic;
@@ -64,10 +65,13 @@ public final class ReplicaJson {
         members.put("timeouts", node.timeouts());
         members.put("lateReplies", node.lateReplies());
         members.put("repairs", node.repairs());
-        members.put("slowestInQuorum", node.slowestInQuorum());
-        members.put("shareSlowestInQuorum", summary.shareSlowestInQuorum(node));
-        members.put("last", node.last());
-        members.put("shareLast", summary.shareLast(node));
+        // No single reply decides an operation on an atomic key, so a load of those has not counted these.
+        final double slowest = summary.shareSlowestInQuorum(node);
+        members.put("slowestInQuorum", Double.isNaN(slowest) ? JsonNull.INSTANCE : node.slowestInQuorum());
+        members.put("shareSlowestInQuorum", slowest);
+        final double last = summary.shareLast(node);
+        members.put("last", Double.isNaN(last) ? JsonNull.INSTANCE : node.last());
+        members.put("shareLast", last);
         final Map<String, Object> service = new LinkedHashMap<>();
         node.service().forEach((request, times) -> service.put(request.label(), RunJson.times(times)));
         members.put("service", service);

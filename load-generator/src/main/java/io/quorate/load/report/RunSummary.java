@@ -80,9 +80,9 @@ public record RunSummary(
                         .sum();
     }
 
-    /** {@return the requested rate per second; with steps, that at the end of the load} */
+    /** {@return the requested rate per second; with steps, that at the end of the load; NaN for a closed loop} */
     public double askedPerSecond() {
-        return plan.schedule().ratePerSecondBefore(plan.warmupNs() + result.measuredNs());
+        return plan.closed() ? Double.NaN : plan.schedule().ratePerSecondBefore(plan.warmupNs() + result.measuredNs());
     }
 
     /** {@return the number of operations that were sent and did not end} */
@@ -98,7 +98,7 @@ public record RunSummary(
     /**
      * Rate of a number of operations over the measured load.
      *
-     * @return per second, 0 if nothing was measured
+     * @return per second, NaN if nothing was measured
      */
     public double perSecond(final long count) {
         return perSecond(count, result.measuredNs());
@@ -107,10 +107,10 @@ public record RunSummary(
     /**
      * Rate of a number of operations.
      *
-     * @return per second, 0 if nothing was measured
+     * @return per second, NaN if nothing was measured
      */
     public static double perSecond(final long count, final long measuredNs) {
-        return measuredNs == 0 ? 0 : count * NS_PER_S / measuredNs;
+        return measuredNs == 0 ? Double.NaN : count * NS_PER_S / measuredNs;
     }
 
     /** {@return for a suspect run whose stalls spoil only the tail, the percentile up to which its times hold} */

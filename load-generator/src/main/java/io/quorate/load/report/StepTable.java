@@ -95,7 +95,7 @@ public record StepTable(List<StepPlan.Part> parts, StepTimes times, int shards) 
     }
 
     private static String rate(final double perSecond) {
-        return String.format(Locale.ROOT, "%,.1f/s", perSecond);
+        return Figure.text("%,.1f/s", perSecond);
     }
 
     private static String time(final Histogram times, final double percentile) {

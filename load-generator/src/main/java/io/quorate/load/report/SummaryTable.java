@@ -104,7 +104,7 @@ final class SummaryTable {
     }
 
     private void operation(final OperationSummary operation) {
-        final String rate = String.format(Locale.ROOT, "%,.1f/s", summary.perSecond(operation.succeededInWindow()));
+        final String rate = Figure.text("%,.1f/s", summary.perSecond(operation.succeededInWindow()));
         rows.add(row(
                 operation.type().label(),
                 "response",
@@ -158,10 +158,10 @@ final class SummaryTable {
         final LoadResult result = summary.result();
         lines.add(String.format(
                 Locale.ROOT,
-                "%s; due %,d (%,.1f/s); sent %,d; succeeded %,d, failed %,d, unfinished %,d, unsent %,d",
+                "%s; due %,d (%s); sent %,d; succeeded %,d, failed %,d, unfinished %,d, unsent %,d",
                 asked(),
                 result.offered(),
-                summary.perSecond(result.offered()),
+                Figure.text("%,.1f/s", summary.perSecond(result.offered())),
                 summary.sent(),
                 summary.succeeded(),
                 summary.failed(),

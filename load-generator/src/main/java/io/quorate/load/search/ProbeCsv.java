@@ -36,11 +36,11 @@ public final class ProbeCsv {
         final Observed observed = probe.observed();
         return String.format(
                         Locale.ROOT,
-                        "%s,%.3f,%.3f,%.3f,%d,%d,%s,%s,%s,%s,%s",
+                        "%s,%.3f,%.3f,%s,%d,%d,%s,%s,%s,%s,%s",
                         lower(probe.kind()),
                         probe.rate(),
                         observed.seconds(),
-                        ResponseTimes.throughput(observed, null),
+                        cell(ResponseTimes.throughput(observed, null), 3),
                         ResponseTimes.total(observed, null),
                         ResponseTimes.unanswered(observed, null),
                         ms(observed, P50),
@@ -57,11 +57,15 @@ public final class ProbeCsv {
                 ? ""
                 : String.format(
                         Locale.ROOT,
-                        ",%d,%s,%.6f,%.6f",
+                        ",%d,%s,%s,%.6f",
                         clients.count(),
                         Objects.toString(clients.conflicts(), ""),
-                        clients.slowestShare(),
+                        cell(clients.slowestShare(), 6),
                         clients.fairShare());
+    }
+
+    private static String cell(final double number, final int digits) {
+        return Double.isNaN(number) ? "" : String.format(Locale.ROOT, "%." + digits + "f", number);
     }
 
     static String lower(final Enum<?> value) {

@@ -1,6 +1,7 @@
 package io.quorate.load.search;
 
 import io.quorate.load.report.ClientShares;
+import io.quorate.load.report.Figure;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ public final class SearchText {
      * @return with as many digits as matter, and unit
      */
     public static String rate(final double perSecond) {
-        return String.format(Locale.ROOT, perSecond < WHOLE ? "%,.2f/s" : "%,.0f/s", perSecond);
+        return Figure.text(perSecond < WHOLE ? "%,.2f/s" : "%,.0f/s", perSecond);
     }
 
     /** {@return what follows the line of a load that had several clients; otherwise empty} */

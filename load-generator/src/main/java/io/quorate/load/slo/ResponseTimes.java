@@ -51,14 +51,14 @@ public final class ResponseTimes {
      * Throughput: operations that succeeded before the end of the load, per second.
      *
      * @param type which operations, null for all
-     * @return operations per second, 0 of a load without length
+     * @return operations per second, NaN of a load without length
      */
     public static double throughput(final Observed observed, final @Nullable OperationType type) {
         long sum = 0;
         for (final OperationType each : TYPES) {
             sum += isMeant(each, type) ? observed.answeredInWindow(each) : 0;
         }
-        return observed.seconds() > 0 ? sum / observed.seconds() : 0;
+        return observed.seconds() > 0 ? sum / observed.seconds() : Double.NaN;
     }
 
     /**

@@ -34,11 +34,11 @@ final class Speeds {
         return from < 1 ? 1 : best(speeds.subList(from, speeds.size())) / best(speeds.subList(0, from));
     }
 
-    /** The median of the last third, as a multiple of that of the first; 1 if there is nothing to compare. */
+    /** The median of the last third, as a multiple of that of the first; NaN if there is nothing to compare. */
     double overallGain() {
         final int third = speeds.size() / 3;
         return third == 0
-                ? 1
+                ? Double.NaN
                 : median(speeds.subList(speeds.size() - third, speeds.size())) / median(speeds.subList(0, third));
     }
 

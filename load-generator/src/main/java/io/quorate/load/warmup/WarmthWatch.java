@@ -69,8 +69,9 @@ public final class WarmthWatch {
      * @param warmed what came before the load; null for nothing
      */
     public Warmth end(final @Nullable Warmed warmed, final long measuredNs) {
-        final double compiling =
-                isMeasuring && measuredNs > 0 ? (compilingNs.getAsLong() - compiledBeforeNs) / (double) measuredNs : 0;
+        final double compiling = isMeasuring && measuredNs > 0
+                ? (compilingNs.getAsLong() - compiledBeforeNs) / (double) measuredNs
+                : Double.NaN;
         final double gain = speeds.overallGain();
         final List<String> signs = new ArrayList<>();
         if (compiling > MAX_COMPILING) {

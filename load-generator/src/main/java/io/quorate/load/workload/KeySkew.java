@@ -9,7 +9,7 @@ import org.agrona.collections.Int2IntCounterMap;
 /**
  * How unevenly a load uses its keys, as counted, not as configured.
  *
- * <p><b>Threads.</b> Immutable. <b>Units.</b> Shares from 0 to 1.
+ * <p><b>Threads.</b> Immutable. <b>Units.</b> Shares from 0 to 1; NaN of no operations.
  *
  * @param operations how many operations were counted
  * @param distinct how many keys they use
@@ -67,6 +67,6 @@ public record KeySkew(long operations, int distinct, double hottestKeyShare, dou
         for (int i = Math.max(0, sorted.length - keys); i < sorted.length; i++) {
             uses += sorted[i];
         }
-        return operations == 0 ? 0 : (double) uses / operations;
+        return (double) uses / operations;
     }
 }

@@ -120,7 +120,7 @@ const clock = (seconds) => fixed(seconds, Number.isInteger(seconds) ? 0 : 1) + '
 
 const CLIENT_COLUMNS = ['clients', 'conflicts', 'slowest share', 'fair share'];
 const clientCells = (clients) => [whole(clients.count), typeof clients.conflicts === 'number' ? whole(clients.conflicts) : 'not applicable',
-  fixed(100 * clients.slowestShare, 2) + '%', fixed(100 * clients.fairShare, 2) + '%'];
+  typeof clients.slowestShare === 'number' ? fixed(100 * clients.slowestShare, 2) + '%' : '-', fixed(100 * clients.fairShare, 2) + '%'];
 
 const PERCENTILES = ['p50', 'p90', 'p99', 'p99.9', 'p99.99', 'max'];
 

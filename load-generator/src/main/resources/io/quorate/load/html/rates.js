@@ -4,7 +4,7 @@ const COLOURS = ['blue', 'orange', 'green', 'purple', 'sky'];
 const LINES = [{name: 'p50', member: 'p50Ns', dash: [6, 4]}, {name: 'p99', member: 'p99Ns', width: 3}, {name: 'p99.9', member: 'p999Ns', dash: [2, 3]}];
 const isAlone = data.sweeps.length === 1;
 const isClosed = data.sweeps[0].closed;
-const perSecond = (rate) => (rate < 100 ? decimal(rate) : whole(rate)) + '/s';
+const perSecond = (rate) => typeof rate !== 'number' ? '-' : (rate < 100 ? decimal(rate) : whole(rate)) + '/s';
 const timeOf = (load, member) => typeof load[member] === 'number' ? ms(load[member]) : load.due > 0 ? 'unanswered' : '-';
 
 const clientsOf = (load) => load.clients ? load.clients.count : 1;

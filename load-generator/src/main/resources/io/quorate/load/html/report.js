@@ -113,7 +113,7 @@ const leadingFigures = () => {
   const [p50, , p99] = timeCells(data.response).map((time) => el('span', '', time, data.response.count > 0 ? ' ms' : ''));
   const rate = data.operations.reduce((total, operation) => total + operation.ratePerSecond, 0);
   return el('dl', 'figures',
-    tile('achieved per second', Number.isFinite(rate) ? decimal(rate) : '-'),
+    tile('achieved per second', data.operations.length > 0 && Number.isFinite(rate) ? decimal(rate) : '-'),
     tile('p50', p50),
     tile('p99', p99),
     tile('errors', whole(unsuccessful), unsuccessful > 0 ? 'bad' : ''),
@@ -143,7 +143,7 @@ const figures = () => {
   if (typeof load.measuredNs === 'number') {
     add('measured', fixed(load.measuredNs / 1e9, 1) + ' s');
   }
-  if (data.keySkew) {
+  if (typeof data.keySkew?.hottestKeyShare === 'number') {
     const percent = 100 * data.keySkew.hottestKeyShare;
     add('hottest key', fixed(percent, percent < 1 ? 3 : 1) + '%');
     add('hottest 1% of keys', fixed(100 * data.keySkew.hottestPercentShare, 1) + '%');
@@ -274,7 +274,7 @@ const steps = () => {
       names: 1,
       cells: [whole(step.step), fixed(step.fromNs / 1e9, 1) + ' to ' + fixed(step.toNs / 1e9, 1),
         (step.firstAskedPerSecond === step.lastAskedPerSecond ? '' : decimal(step.firstAskedPerSecond) + ' to ') + decimal(step.lastAskedPerSecond) + '/s',
-        whole(step.due), decimal(step.achievedPerSecond) + '/s', whole(step.unsuccessful), ...['p50Ns', 'p99Ns', 'maxNs'].map((member) => time(step, member))],
+        whole(step.due), typeof step.achievedPerSecond === 'number' ? decimal(step.achievedPerSecond) + '/s' : '-', whole(step.unsuccessful), ...['p50Ns', 'p99Ns', 'maxNs'].map((member) => time(step, member))],
     }))),
   el('p', 'legend', 'Response times are those of the operations that were due in a step. The achieved rate counts successes while it lasted.'));
 };

@@ -26,7 +26,7 @@ class KeySkewTest {
                 .keyCount(200)
                 .build();
         assertEquals(new KeySkew(100, 3, 0.5, 0.75), KeySkew.of(workload, 100));
-        assertEquals(new KeySkew(0, 0, 0, 0), KeySkew.of(workload, 0));
+        assertEquals(new KeySkew(0, 0, Double.NaN, Double.NaN), KeySkew.of(workload, 0));
     }
 
     @Test

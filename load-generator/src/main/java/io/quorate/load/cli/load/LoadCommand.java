@@ -444,13 +444,16 @@ public final class LoadCommand implements Callable<Integer> {
                     ExitCode.INTERRUPTED, "interrupted: all keys are written, but the sample was not read back");
         }
         final boolean isPromised = connected.promise() != Promise.EVENTUAL;
-        println(String.format(
-                Locale.ROOT,
-                "%,d keys of the sample read back: %,d lost, %,d with another value%s",
-                reader.read(),
-                judge.lost(),
-                judge.wrong(),
-                isPromised ? "" : "; with the promise of this target, neither is a violation"));
+        println(
+                reader.read() == 0
+                        ? "no keys were read back"
+                        : String.format(
+                                Locale.ROOT,
+                                "%,d keys of the sample read back: %,d lost, %,d with another value%s",
+                                reader.read(),
+                                judge.lost(),
+                                judge.wrong(),
+                                isPromised ? "" : "; with the promise of this target, neither is a violation"));
         judge.lines().forEach(this::println);
         if (reader.unread() > 0) {
             spec.commandLine()

@@ -14,6 +14,7 @@ import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.cli.session.KeyReader;
 import io.quorate.load.guest.ServerWatch;
+import io.quorate.load.report.Figure;
 import io.quorate.load.report.RunFolder;
 import io.quorate.load.target.QuorateTarget;
 import io.quorate.load.verdict.LoadVerdict;
@@ -181,19 +182,15 @@ public final class VerifyCommand implements Callable<Integer> {
         for (final ViolationKind kind : ViolationKind.values()) {
             if ((kind != ViolationKind.INVERSION && kind != ViolationKind.UNEXPIRED)
                     || summary.violations().containsKey(kind)) {
-                out.println(String.format(
-                        Locale.ROOT,
-                        "%-12s %,d",
-                        kind.label(),
-                        summary.violations().getOrDefault(kind, 0L)));
+                out.println(String.format(Locale.ROOT, "%-12s %s", kind.label(), countOf(kind, summary)));
             }
         }
         if (!summary.promised() && summary.mode() != CheckMode.INTEGRITY) {
             out.println(String.format(
                     Locale.ROOT,
-                    "%,d keys (%.3f%%) have an older value than the newest, which these quorums allow",
+                    "%,d keys (%s) have an older value than the newest, which these quorums allow",
                     summary.staleness().stale(),
-                    PERCENT * summary.staleness().rate()));
+                    Figure.text("%.3f%%", PERCENT * summary.staleness().rate())));
         }
         final List<Gap> gaps = new ArrayList<>(Gap.of(summary));
         if (mix != null && (mix.contains("cas=") || mix.contains("increment="))) {
@@ -225,5 +222,13 @@ public final class VerifyCommand implements Callable<Integer> {
                             reader.firstProblem()));
         }
         return verdict.exitCode();
+    }
+
+    /** A dash for what the check has not looked for. */
+    private static String countOf(final ViolationKind kind, final CheckSummary summary) {
+        final long count = summary.violations().getOrDefault(kind, 0L);
+        return count == 0 && kind.isAgeOnly() && !summary.mode().knowsOrder()
+                ? "-"
+                : String.format(Locale.ROOT, "%,d", count);
     }
 }

@@ -1,10 +1,10 @@
 package io.quorate.load.cli.run;
 
 import io.quorate.load.engine.LoadPlan;
+import io.quorate.load.report.Figure;
 import io.quorate.load.workload.Arrivals;
 import io.quorate.load.workload.KeySkew;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /** Reports how unevenly a load uses its keys. */
@@ -40,7 +40,7 @@ final class KeySkewReport {
     /** For the header of a run. */
     static String text(final KeySkew skew) {
         final double percent = PERCENT * skew.hottestKeyShare();
-        return String.format(Locale.ROOT, percent < 1 ? "hottest key %.3f%%" : "hottest key %.1f%%", percent);
+        return "hottest key " + Figure.text(percent < 1 ? "%.3f%%" : "%.1f%%", percent);
     }
 
     /** For {@code run.json}. */
