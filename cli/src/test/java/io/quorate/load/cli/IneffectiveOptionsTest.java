@@ -26,7 +26,6 @@ class IneffectiveOptionsTest {
             search --workload=locks                 | compressible | 0.5
             run --trace=TRACE                       | value-size   | 500
             run --mix=insert=1                      | key-dist     | seq
-            run --target=noop --workload=read       | ttl          | 1m
             run --workload=sessions                 | consistency  | eventual
             run --mix=increment=1                   | read-quorum  | 3
             run --ttl=1m                            | write-quorum | 3

@@ -74,7 +74,9 @@ class PlantedLossTest {
     void shouldFindItOrSayWhyNotWhenALossIsPlanted(
             final String kind, final boolean isTrace, final String usual, final String expiring, final String lagging)
             throws IOException {
-        final String load = isTrace ? trace("GET", kind, "GET", "GET") : KEYS + "--mix=" + kind + "=1";
+        final String load = isTrace
+                ? trace("GET", kind, "GET", "GET")
+                : (kind.equals("insert") ? "--keys=40 " : KEYS) + "--mix=" + kind + "=1";
         for (final String warmup : List.of(COLD, WARM)) {
             for (final String lag : List.of("", "-lags")) {
                 expect(lag.isEmpty() ? usual : lagging, lag, load + warmup);
@@ -100,7 +102,7 @@ class PlantedLossTest {
     @Tag("full")
     void shouldFindItOrSayWhyNotWhenEvictionOrAnOptionLimitsTheCheck(
             final String flaws, final String options, final String result) throws IOException {
-        expect(result, flaws, KEYS + options + COLD);
+        expect(result, flaws, (options.contains("insert") ? "--keys=40 " : KEYS) + options + COLD);
     }
 
     @Test
@@ -108,7 +110,7 @@ class PlantedLossTest {
         expect("a trace's keys are not read back", "", trace("SET", "SET", "SET") + COLD);
         expect("they leave no trace", "", "--keys=5 --key-dist=seq --mix=put=1" + COLD);
 
-        final Cli.Result silent = run("-loses-silent", KEYS + "--mix=insert=1" + COLD);
+        final Cli.Result silent = run("-loses-silent", "--keys=40 --mix=insert=1" + COLD);
         says(silent, "0 reads judged\n", "not checked: writes that no read followed");
         assertEquals(ExitCode.VIOLATION, verify().exitCode());
     }
@@ -123,7 +125,7 @@ class PlantedLossTest {
 
     @Test
     void shouldLeadWithTheLossWhenWritesWereLost() {
-        final String out = run("-loses", KEYS + "--mix=insert=1" + COLD).out();
+        final String out = run("-loses", "--keys=40 --mix=insert=1" + COLD).out();
 
         assertTrue(out.startsWith("result: at least 5 acknowledged writes LOST; 5 violations;"), out);
         assertTrue(out.lines().toList().get(1).startsWith("acknowledged writes lost: at least 5"), out);

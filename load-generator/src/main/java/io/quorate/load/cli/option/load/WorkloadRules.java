@@ -36,9 +36,7 @@ final class WorkloadRules {
             IneffectiveOption.reject(
                     spec, "key-dist", "has no effect with the mix " + mix + ", whose keys are all new");
         }
-        if (!target.isQuorate() && !mix.writes()) {
-            IneffectiveOption.reject(spec, "ttl", "has no effect with the mix " + mix + ", which writes nothing");
-        }
+
         if (target.isQuorate() && (workload.ttlMs() > 0 || !mix.hasPlainKeys())) {
             checkForAtomicKeys(spec, client);
         }
