@@ -155,19 +155,30 @@ final class UrlTarget {
                 continue;
             }
             final boolean isInUrl = written.parameters().containsKey(parameter);
-            String value = given.get(option.longestName());
+            final String typed = given.get(option.longestName());
             final String inFile = file.value(parameter.text());
-            if (value == null && inFile != null && !(isInUrl && given.containsKey(TARGET))) {
+            // A load's cap may be written as 1k, which a URL cannot hold, and a connection needs none.
+            final boolean isNeeded = parameter != Parameter.MAX_IN_FLIGHT;
+            if (typed != null) {
+                url = isNeeded ? url.with(parameter, typed) : url;
+            } else if (inFile != null && !(isInUrl && given.containsKey(TARGET))) {
                 filed.add(parameter.text());
                 // Files list defaults such as tls=false, which a URL would take for a demand.
-                value = isInUrl || !ConfigDefaults.isDefault(option, inFile) ? inFile : null;
-            }
-            // A load's cap may be written as 1k, which a URL cannot hold, and a connection needs none.
-            if (value != null && parameter != Parameter.MAX_IN_FLIGHT) {
-                url = url.with(parameter, value);
+                if (isNeeded && (isInUrl || !ConfigDefaults.isDefault(option, inFile))) {
+                    url = withIfValid(url, parameter, inFile);
+                }
             }
         }
         return url;
+    }
+
+    /** Leaves a wrong value to the option's own parser, which names the line of the file. */
+    private static ClientUrl withIfValid(final ClientUrl url, final Parameter parameter, final String value) {
+        try {
+            return url.with(parameter, value);
+        } catch (final IllegalArgumentException e) {
+            return url;
+        }
     }
 
     private void replace(final ClientUrl written) {

@@ -134,6 +134,12 @@ class FileSettingsTest {
     }
 
     @Test
+    void shouldNameTheLineWhenAValueBesideAUrlIsWrong() throws IOException {
+        print("run", config("target: " + url + "?dial-timeout=60s\nconsistency: eventual."))
+                .expect(ExitCode.USAGE, "--consistency.*x.yaml:2");
+    }
+
+    @Test
     void shouldRefuseWhenAFileNamesAnotherTransportThanItsUrl() throws IOException {
         print("run", config("{target: '" + url + "', transport: grpc}"))
                 .expect(ExitCode.USAGE, "remove \"transport\" from the file");
