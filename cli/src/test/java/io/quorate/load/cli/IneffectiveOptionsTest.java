@@ -27,6 +27,8 @@ class IneffectiveOptionsTest {
             run --trace=TRACE                       | value-size   | 500
             run --mix=insert=1                      | key-dist     | seq
             run --workload=sessions                 | consistency  | eventual
+            run --workload=documents                | consistency  | eventual
+            run --mix=create=1                      | key-dist     | seq
             run --mix=increment=1                   | read-quorum  | 3
             run --ttl=1m                            | write-quorum | 3
             run --workload=rate-limits              | write-order  | clock

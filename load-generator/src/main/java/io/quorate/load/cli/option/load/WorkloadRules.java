@@ -32,12 +32,12 @@ final class WorkloadRules {
         if (replay != null && replay.valueLengths().stream().allMatch(lengths -> lengths.unknown() == 0)) {
             IneffectiveOption.reject(spec, "value-size", "has no effect with a trace that has the size of each value");
         }
-        if (mix.onlyInserts()) {
+        if (mix.onlyInserts() || mix.included().equals(List.of(OperationType.CREATE))) {
             IneffectiveOption.reject(
                     spec, "key-dist", "has no effect with the mix " + mix + ", whose keys are all new");
         }
 
-        if (target.isQuorate() && (workload.ttlMs() > 0 || !mix.hasPlainKeys())) {
+        if (target.isQuorate() && (workload.hasAtomicValues() || !mix.hasPlainKeys())) {
             checkForAtomicKeys(spec, client);
         }
     }
