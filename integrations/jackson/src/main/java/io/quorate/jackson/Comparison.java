@@ -3,7 +3,6 @@ package io.quorate.jackson;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
-import java.lang.reflect.Method;
 import java.net.URL;
 import java.nio.ByteBuffer;
 import java.time.LocalDate;
@@ -86,10 +85,7 @@ final class Comparison {
             return false;
         }
         for (int i = 0; i < read.size(); i++) {
-            final Object value = written.get(i);
-            final boolean isPlain =
-                    value instanceof Comparable && value.getClass().getClassLoader() == null;
-            if (value != read.get(i) && !(isPlain && !(value instanceof Date) && value.equals(read.get(i)))) {
+            if (!Sameness.isSamePlainValue(written.get(i), read.get(i))) {
                 return false;
             }
         }
@@ -309,7 +305,7 @@ final class Comparison {
             throws ReflectiveOperationException {
         final List<@Nullable Object> column = new ArrayList<>(owners.size());
         for (final Object owner : owners) {
-            column.add(getter instanceof Field field ? field.get(owner) : ((Method) getter).invoke(owner));
+            column.add(StoredClass.valueOf(getter, owner));
         }
         return column;
     }

@@ -18,15 +18,20 @@ final class RoundTrip<V> {
 
     private final Mapping<V> mapping;
     private final StoredClasses classes;
+    private final Sameness sameness;
 
     RoundTrip(final Mapping<V> mapping, final StoredClasses classes) {
         this.mapping = mapping;
         this.classes = classes;
+        this.sameness = new Sameness(classes);
     }
 
     /** What {@code back} has lost of {@code value}, which was written as {@code json}; null if nothing. */
     @Nullable
     Difference lossOf(final V value, final byte[] json, final V back) throws IOException {
+        if (sameness.isObvious(value, back)) {
+            return null;
+        }
         final List<Difference> differences = new Comparison(classes).compare(List.of(value), List.of(back));
         if (differences.isEmpty()) {
             return null;

@@ -79,6 +79,10 @@ record StoredClass(boolean isBean, boolean lacksKotlinModule, List<Property> pro
         return Stream.of(type.getMethods()).anyMatch(method -> method.getName().equalsIgnoreCase(setter));
     }
 
+    static @Nullable Object valueOf(final Member getter, final Object owner) throws ReflectiveOperationException {
+        return getter instanceof Field field ? field.get(owner) : ((Method) getter).invoke(owner);
+    }
+
     static boolean isOfJdk(final Class<?> type) {
         return type.getClassLoader() == null || type.getName().startsWith("java.");
     }
