@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  quorate simulate --n 3 --r 2 --w 2 --consistency linearizable",
             "  quorate simulate --seeds 200 --r 1 --w 1 --consistency eventual       measures stale gets",
-            "  quorate simulate --seeds 200 --skew 50ms                              measures lost updates",
+            "  quorate simulate --seeds 200 --r 3 --w 1 --skew 50ms                  measures lost updates",
             "  quorate simulate --plant repair-overwrites                            finds a planted bug",
             "",
             "The same seed and options produce the same run on every machine. The first failure ends the"

@@ -82,8 +82,8 @@ class SimulateCommandTest {
     @Test
     @Tag("slow")
     @Tag("full")
-    void shouldMeasureWhatSkewCosts() {
-        final Cli.Result result = simulate("--seeds=10", "--n=3", "--skew=50ms");
+    void shouldMeasureWhatSkewCostsWhenWritesAreInClockOrder() {
+        final Cli.Result result = simulate("--seeds=10", "--n=3", "--r=3", "--w=1", "--skew=50ms");
 
         assertEquals(ExitCode.OK, result.exitCode(), result.toString());
         find("(?m)^writes +[0-9,]+ acknowledged: ([0-9,]+) \\([0-9.]+%\\) overtaken", result.out());

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RedisRing {
     private static final Logger LOG = LoggerFactory.getLogger(RedisRing.class);
-    private static final String OR_ACCEPT = ", or accept the risk with durability=" + RedisDurability.FORGETFUL;
+    private static final String OR_ACCEPT = ", or accept the risk with durability=forgetful";
 
     private final RingState state;
     private final boolean linearizablePuts;
