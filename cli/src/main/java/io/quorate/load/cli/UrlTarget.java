@@ -8,6 +8,7 @@ import io.quorate.load.cli.option.ConnectionOptions;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.option.TargetOptions;
+import io.quorate.load.cli.option.UrlSettings;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.restore.BackupScan;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -55,6 +57,7 @@ final class UrlTarget {
     private final Set<String> filed = new HashSet<>();
 
     private final List<String> added = new ArrayList<>();
+    private final Set<String> addedNames = new HashSet<>();
 
     private UrlTarget(final CommandSpec command, final List<String> args) {
         this.command = command;
@@ -208,6 +211,13 @@ final class UrlTarget {
             add(ConnectionOptions.CLIENT_URL, withoutOption.toString());
         }
         add(Parameter.BINARY.text(), "true");
+        new UrlSettings(
+                        addedNames,
+                        written.parameters().keySet().stream()
+                                .map(Parameter::text)
+                                .filter(addedNames::contains)
+                                .collect(Collectors.toSet()))
+                .attachTo(command);
     }
 
     private void addEmbedded(final ClientUrl url) {
@@ -275,6 +285,7 @@ final class UrlTarget {
         if (option != null && !filed.contains(name) && given.putIfAbsent("--" + name, value) == null) {
             // Also a flag gets its value: alone, it would mean the contrary of what a file says.
             added.add("--" + name + "=" + value);
+            addedNames.add(name);
         }
         return option != null;
     }

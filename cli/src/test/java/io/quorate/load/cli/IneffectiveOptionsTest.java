@@ -73,6 +73,15 @@ class IneffectiveOptionsTest {
     }
 
     @Test
+    void shouldRemarkWhenAParameterOfTheUrlHasNoEffect() throws IOException {
+        final String line = "run --print-config --workload=sessions --target=quorate+embedded://?read-fan-out=quorum";
+        final String remark = "--target: read-fan-out has no effect.*, and is skipped";
+        call(line).expect(ExitCode.OK, remark);
+        call(line, "--config=" + Files.writeString(temp.resolve("x.yaml"), "seed: 1"))
+                .expect(ExitCode.OK, remark);
+    }
+
+    @Test
     void shouldRefuseWhenAFileAsksForTlsThatItsTargetWouldNotUse() throws IOException {
         final Path file = Files.writeString(temp.resolve("x.yaml"), "target: memory://open:1\ntls: true");
         call("run --print-config", plugin(), "--config=" + file)

@@ -29,6 +29,7 @@ public final class UpdateCheck implements DocumentCheck {
     private final boolean areGetsFresh;
     private final boolean areGetsAtomic;
     private final LongAdder reads = new LongAdder();
+    private volatile boolean isPreloaded;
 
     /** Creates the check of documents that this run has not written yet. Mode and promise say only how to judge gets. */
     public UpdateCheck(
@@ -45,6 +46,7 @@ public final class UpdateCheck implements DocumentCheck {
 
     /** A preload has written all documents. A shard may say so, because it uses only its own. */
     public void preloaded() {
+        isPreloaded = true;
         final long nowNs = System.nanoTime();
         for (int key = 0; key < workload.keyCount(); key++) {
             revisions.onRead(key, Documents.PRELOADED, nowNs);
@@ -109,7 +111,10 @@ public final class UpdateCheck implements DocumentCheck {
     }
 
     private long revisionOf(final int key, final ByteBuffer source, final int offset, final int length) {
-        final long revision = workload.documents().revisionOf(key, source, offset, length);
+        final long found = workload.documents().revisionOf(key, source, offset, length);
+        // Damage may hide which run has written a value. Before a preload, a key may hold anything.
+        final long revision =
+                found == 0 && isPreloaded && !Documents.isWhole(source, offset, length) ? Documents.CORRUPT : found;
         if (revision == Documents.CORRUPT) {
             findings.add(
                     CounterViolation.Kind.CORRUPT, key, 0, "it was damaged, or that of another key", System.nanoTime());

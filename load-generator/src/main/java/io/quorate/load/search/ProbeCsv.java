@@ -36,9 +36,9 @@ public final class ProbeCsv {
         final Observed observed = probe.observed();
         return String.format(
                         Locale.ROOT,
-                        "%s,%.3f,%.3f,%s,%d,%d,%s,%s,%s,%s,%s",
+                        "%s,%s,%.3f,%s,%d,%d,%s,%s,%s,%s,%s",
                         lower(probe.kind()),
-                        probe.rate(),
+                        cell(probe.rate(), 3),
                         observed.seconds(),
                         cell(ResponseTimes.throughput(observed, null), 3),
                         ResponseTimes.total(observed, null),

@@ -1,5 +1,6 @@
 package io.quorate.load.slo;
 
+import io.quorate.load.report.Figure;
 import io.quorate.load.workload.OperationType;
 import java.util.List;
 import java.util.Locale;
@@ -100,8 +101,7 @@ public record Objective(
                         total);
             case THROUGHPUT -> {
                 final double rate = ResponseTimes.throughput(observed, type);
-                yield new ObjectiveResult(
-                        this, String.format(Locale.ROOT, "%,.1f/s", rate), rate > perSecond, misses, total);
+                yield new ObjectiveResult(this, Figure.text("%,.1f/s", rate), rate > perSecond, misses, total);
             }
         };
     }

@@ -40,6 +40,11 @@ public final class Documents {
         return stamp.writeId() < 0 ? PRELOADED : stamp.writeId();
     }
 
+    /** {@return whether a value is a document of any run} */
+    public static boolean isWhole(final ByteBuffer source, final int offset, final int length) {
+        return length >= ValueStamp.BYTES && STAMPS.get().read(source, offset, length);
+    }
+
     /** {@return the revision that an update writes after the one that it has found} */
     public static long after(final long revision) {
         return Math.max(0, revision) + 1;

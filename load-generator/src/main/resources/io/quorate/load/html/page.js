@@ -140,7 +140,8 @@ const timeCells = (times) => PERCENTILES.map((name, i) => {
 
 const style = getComputedStyle(document.documentElement);
 const colour = (name) => style.getPropertyValue('--' + name).trim();
-const TYPE_COLOURS = {get: 'blue', put: 'orange', delete: 'green', rmw: 'purple', cas: 'sky', increment: 'red'};
+const TYPE_COLOURS = {get: 'blue', put: 'orange', delete: 'green', rmw: 'purple', cas: 'sky', increment: 'red',
+    update: 'orange', create: 'purple'};
 const SPARE_COLOURS = ['sky', 'red', 'green', 'purple'];
 const typeColour = (type) => TYPE_COLOURS[type] || SPARE_COLOURS[type.length % SPARE_COLOURS.length];
 

@@ -73,6 +73,9 @@ final class DocumentStore implements Target {
             return present;
         }
         values.put(key, present != null && strikes("truncates") ? Arrays.copyOf(next, next.length - 1) : next);
+        if (present != null && strikes("empties")) {
+            values.put(key, new byte[1]);
+        }
         if (present != null) {
             replaced.put(key, present);
             if (strikes("repeats-updates")) {

@@ -5,6 +5,7 @@ import io.quorate.error.QuorateException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,14 +32,23 @@ public final class Hints {
     /** {@return a remark on a key that has no value; empty if there is none} */
     public static Optional<String> onAbsent(
             final QuorateClient client, final Item.Kind kind, final byte[] key, final String command) {
-        return onOtherKind(client, kind, key, command).or(() -> onPattern(key));
+        try {
+            return onOtherKind(client, kind, key, command).or(() -> onPattern(key));
+        } catch (final QuorateException e) {
+            // A hint fails no command.
+            return onPattern(key);
+        }
     }
 
-    /** {@return a remark if the other key space has a key of this name} */
+    /** {@return a remark if the other key space has a key of this name} Throws if too few replicas answer. */
     public static Optional<String> onOtherKind(
             final QuorateClient client, final Item.Kind kind, final byte[] key, final String command) {
-        if (!exists(client, kind.other(), key).join()) {
-            return Optional.empty();
+        try {
+            if (!exists(client, kind.other(), key).join()) {
+                return Optional.empty();
+            }
+        } catch (final CompletionException e) {
+            throw e.getCause() instanceof QuorateException cause ? cause : e;
         }
         final String ofAtomicKeys = command.equals("watch") ? "watch --atomic" : "atomic " + command;
         return Optional.of(
@@ -55,13 +65,18 @@ public final class Hints {
                 : Optional.empty();
     }
 
-    /** False also if it cannot be read: a user may have access to only one key space, and old servers have only one. */
+    /** False also if it can never be read: a user may have access to only one key space, and old servers have only one. */
     static CompletableFuture<Boolean> exists(final QuorateClient client, final Item.Kind kind, final byte[] key) {
         try {
             final CompletableFuture<Boolean> found = kind == Item.Kind.ATOMIC
                     ? client.atomic().async().get(key).thenApply(value -> isUsers(Item.of(key, value)))
                     : client.async().get(key).thenApply(value -> isUsers(Item.of(key, value)));
-            return found.exceptionally(error -> false);
+            return found.exceptionally(error -> {
+                if (error.getCause() instanceof QuorateException cause && cause.retryable()) {
+                    throw cause;
+                }
+                return false;
+            });
         } catch (final QuorateException e) {
             return CompletableFuture.completedFuture(false);
         }

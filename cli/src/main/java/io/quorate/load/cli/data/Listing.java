@@ -174,7 +174,10 @@ final class Listing implements NodeScan.Visitor {
                 && !hasOtherKind
                 && (!hasFound || lookedUpOfOtherKind < MAX_OF_OTHER_KIND)) {
             lookedUpOfOtherKind++;
-            gets.start(() -> Hints.exists(client, kind, key), exists -> hasOtherKind |= exists);
+            // A replica has listed the key, so it counts unless a quorum calls it absent.
+            gets.start(
+                    () -> Hints.exists(client, kind, key).exceptionally(error -> true),
+                    exists -> hasOtherKind |= exists);
         }
         return hasPrefix && kinds.contains(kind);
     }

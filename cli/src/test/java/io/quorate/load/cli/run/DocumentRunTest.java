@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.Json;
 import io.quorate.load.cli.Cli;
+import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.plugin.MemoryPlugin;
 import java.io.IOException;
@@ -63,6 +64,7 @@ class DocumentRunTest {
         "repeats-updates, documents, miscounted",
         "stale, documents, backwards",
         "truncates, documents, corrupt",
+        "empties, documents, corrupt",
         "overwrites, creates, two-winners",
         "refuses-creates, creates, no-winner",
         "loses-creates, creates, lost"
@@ -115,6 +117,22 @@ class DocumentRunTest {
         assertEquals(Json.number(json("again"), "creates/keys"), created);
         assertEquals(created, clean("first"));
         assertEquals(created + 10, clean("again"));
+    }
+
+    @Test
+    void shouldTrustALoadOfPlainKeysWhenDocumentsWereCleanedSince() throws IOException {
+        try (TestNodes nodes = TestNodes.start(3)) {
+            final String target = "--target=" + nodes.target() + " --timeout=20s";
+            final String load = "load --seed=7 --keys=10 --progress=off --out=" + folder("plain") + " " + target;
+            Cli.run(load.split(" ", -1)).expect(ExitCode.OK, "");
+            run("documents", target + LOAD);
+            Cli.run("clean", "--target=" + nodes.target(), folder("documents")).expect(ExitCode.OK, "");
+
+            final Cli.Result result = run("after", target + " --loaded --keys=10 --mix=get=1 --closed=1 --ops=20");
+
+            assertTrue(RAN.contains(result.exitCode()), result.toString());
+            assertFalse(result.toString().contains("quorate clean of"), result.toString());
+        }
     }
 
     @Test

@@ -84,7 +84,7 @@ public final class KeyHistory {
     /** Notes in a folder that the keys of a command with these options are gone. */
     public static void noteCleaned(final Path folder, final JsonObject config) throws IOException {
         final JsonObject keys = config.deepCopy();
-        keys.keySet().retainAll(Set.of("target", "key-prefix", "key-size", "ttl", "workload"));
+        keys.keySet().retainAll(Set.of("target", "key-prefix", "key-size", "ttl", "workload", "mix"));
         // A folder may be somebody else's, and this name a link.
         Files.deleteIfExists(folder.resolve(CLEANED));
         Files.writeString(folder.resolve(CLEANED), JsonText.of(Map.of("config", keys)), StandardOpenOption.CREATE_NEW);

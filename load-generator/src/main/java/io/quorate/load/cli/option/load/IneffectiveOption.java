@@ -1,5 +1,6 @@
 package io.quorate.load.cli.option.load;
 
+import io.quorate.load.cli.option.UrlSettings;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.config.ConfigDefaults;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ public final class IneffectiveOption {
     private IneffectiveOption() {}
 
     /**
-     * Refuses the option on the command line. A file may serve other loads too, so there it is skipped: with a remark
+     * Refuses the option on the command line. A file or a URL may serve other loads too, so there it is skipped: with a remark
      * if somebody has chosen its value.
      *
      * @param name the option, without hyphens
@@ -26,13 +27,16 @@ public final class IneffectiveOption {
         if (isTyped(spec, name)) {
             throw new UsageError(spec, "--" + name + " " + problem + ": " + advice);
         }
-        final String where = whereChosen(spec, name);
+        final String where = UrlSettings.of(spec).written().contains(name) ? "--target" : whereChosen(spec, name);
         if (where != null) {
             spec.commandLine().getErr().println("quorate: " + where + ": " + name + " " + problem + ", and is skipped");
         }
     }
 
     static boolean isTyped(final CommandSpec spec, final String name) {
+        if (UrlSettings.of(spec).names().contains(name)) {
+            return false;
+        }
         final ConfigDefaults file = ConfigDefaults.of(spec.commandLine().getCommandSpec());
         return file == null ? spec.commandLine().getParseResult().hasMatchedOption("--" + name) : file.isTyped(name);
     }
