@@ -1,6 +1,7 @@
 package io.quorate.load.report;
 
 import io.quorate.load.engine.LoadPlan;
+import io.quorate.load.record.Figure;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.load.report;
 
+import io.quorate.load.record.Figure;
 import io.quorate.load.record.StepTimes;
 import io.quorate.load.record.Times;
 import io.quorate.load.workload.StepPlan;

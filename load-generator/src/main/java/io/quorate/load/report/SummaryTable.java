@@ -2,6 +2,7 @@ package io.quorate.load.report;
 
 import io.quorate.load.engine.LoadResult;
 import io.quorate.load.health.HealthSummary;
+import io.quorate.load.record.Figure;
 import io.quorate.load.record.Histograms;
 import io.quorate.load.record.Times;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.quorate.load.search;
 
+import io.quorate.load.record.Figure;
 import io.quorate.load.report.ClientShares;
-import io.quorate.load.report.Figure;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;
 import java.util.ArrayList;

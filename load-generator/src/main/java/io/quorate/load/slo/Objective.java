@@ -1,6 +1,6 @@
 package io.quorate.load.slo;
 
-import io.quorate.load.report.Figure;
+import io.quorate.load.record.Figure;
 import io.quorate.load.workload.OperationType;
 import java.util.List;
 import java.util.Locale;

@@ -14,7 +14,7 @@ import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.session.KeyHistory;
 import io.quorate.load.cli.session.KeyReader;
 import io.quorate.load.guest.ServerWatch;
-import io.quorate.load.report.Figure;
+import io.quorate.load.record.Figure;
 import io.quorate.load.report.RunFolder;
 import io.quorate.load.target.QuorateTarget;
 import io.quorate.load.verdict.LoadVerdict;

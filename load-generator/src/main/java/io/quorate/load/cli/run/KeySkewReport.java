@@ -1,7 +1,7 @@
 package io.quorate.load.cli.run;
 
 import io.quorate.load.engine.LoadPlan;
-import io.quorate.load.report.Figure;
+import io.quorate.load.record.Figure;
 import io.quorate.load.workload.Arrivals;
 import io.quorate.load.workload.KeySkew;
 import java.util.LinkedHashMap;

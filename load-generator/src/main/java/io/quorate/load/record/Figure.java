@@ -1,4 +1,4 @@
-package io.quorate.load.report;
+package io.quorate.load.record;
 
 import java.util.Locale;
 
