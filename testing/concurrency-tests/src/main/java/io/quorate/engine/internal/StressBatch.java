@@ -12,17 +12,24 @@ import io.quorate.error.QuorateException;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.OperationKind;
 import io.quorate.testkit.TestReply;
-import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.version.Version;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** A batch of two puts in one chunk of the {@link StressCluster}. The first key is decided, and the second needs one more reply. */
+/** A batch of two puts in one chunk of the {@link StressCluster}. Both have read their versions. The first key is decided, and the second needs one more reply. */
 final class StressBatch implements BatchEntries<Boolean, Boolean> {
 
     private static final int KEYS = 2;
     private static final int DECIDING = StressCluster.REPLICAS + 1;
+    private static final long PATIENCE_S = 20;
+    private static final AtomicLong BATCHES = new AtomicLong();
     private static final Calls CALLS = new Calls(
             StressCluster.ENGINE,
             new StillEnv(() -> {}),
@@ -32,14 +39,16 @@ final class StressBatch implements BatchEntries<Boolean, Boolean> {
             new Pacing(0));
 
     private final AtomicIntegerArray results = new AtomicIntegerArray(KEYS);
-    private final long[] ids;
-    private final ReplicaListener[] listeners;
+    /** Writes of one key would wait for each other. */
+    private final String name = "batch" + BATCHES.incrementAndGet();
+
+    private final StressCluster.Send[] sends = new StressCluster.Send[StressCluster.MAX_SENDS];
     private final CompletableFuture<Boolean> future;
     private volatile String last = "open";
 
     StressBatch() {
-        final StressCluster.Sends sends = StressCluster.SENDS.get();
-        sends.count = 0;
+        final BlockingQueue<StressCluster.Send> queue = new LinkedBlockingQueue<>();
+        StressCluster.BATCH_SENDS.put(name, queue);
         future = new PlainBatch<>(
                         CALLS,
                         OperationKind.PUT,
@@ -49,13 +58,26 @@ final class StressBatch implements BatchEntries<Boolean, Boolean> {
                         null)
                 .start();
         StressCluster.playTimer();
-        if (sends.count != StressCluster.MAX_SENDS) {
-            throw new IllegalStateException("the batch has made " + sends.count + " sends");
+        takeSends(queue);
+        for (final StressCluster.Send read : sends) {
+            read.listener().onReply(read.id(), TestReply.of(ReplicaReply.ABSENT, Version.NONE));
+            StressCluster.playTimer();
         }
-        ids = sends.ids.clone();
-        listeners = sends.listeners.clone();
+        takeSends(queue);
+        StressCluster.BATCH_SENDS.remove(name);
         for (int send = 0; send < DECIDING; send++) {
             reply(send, ReplicaReply.STORED);
+        }
+    }
+
+    private void takeSends(final BlockingQueue<StressCluster.Send> queue) {
+        try {
+            for (int send = 0; send < sends.length; send++) {
+                sends[send] = Objects.requireNonNull(queue.poll(PATIENCE_S, TimeUnit.SECONDS), "a send is missing");
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
         }
     }
 
@@ -74,7 +96,7 @@ final class StressBatch implements BatchEntries<Boolean, Boolean> {
     }
 
     void rescue() {
-        OutsideAnswer.give(StressCluster.ENGINE.slots(), ids[DECIDING]);
+        OutsideAnswer.give(StressCluster.ENGINE.slots(), sends[DECIDING].id());
         StressCluster.playTimer();
     }
 
@@ -85,7 +107,7 @@ final class StressBatch implements BatchEntries<Boolean, Boolean> {
     }
 
     private void reply(final int send, final int result) {
-        listeners[send].onReply(ids[send], TestReply.of(result, new Version(1, 1)));
+        sends[send].listener().onReply(sends[send].id(), TestReply.of(result, new Version(1, 1)));
         StressCluster.playTimer();
     }
 
@@ -96,12 +118,12 @@ final class StressBatch implements BatchEntries<Boolean, Boolean> {
 
     @Override
     public long length(final int index) {
-        return 2;
+        return 2L * (name.length() + 1);
     }
 
     @Override
     public byte[] key(final int index) {
-        return new byte[] {(byte) ('a' + index)};
+        return (name + index).getBytes(StandardCharsets.US_ASCII);
     }
 
     @Override

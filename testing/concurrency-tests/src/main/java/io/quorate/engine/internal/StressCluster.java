@@ -24,6 +24,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -47,12 +50,18 @@ final class StressCluster {
     static final long TIMEOUT_NS = 1_000_000_000_000L;
 
     /** What an operation of this thread has sent, in the order of its sends. */
-    static final ThreadLocal<Sends> SENDS = ThreadLocal.withInitial(Sends::new);
+    private static final ThreadLocal<Sends> SENDS = ThreadLocal.withInitial(Sends::new);
+
+    /** The sends of each batch that is being set up, by its keys without their last byte. Whichever thread owns the shard sends a write's second phase. */
+    static final Map<String, BlockingQueue<Send>> BATCH_SENDS = new ConcurrentHashMap<>();
 
     private StressCluster() {}
 
+    /** A request's id, and who hears its answer. */
+    record Send(long id, ReplicaListener listener) {}
+
     /** The sends of one operation: ids, and who hears the answers. */
-    static final class Sends {
+    private static final class Sends {
         final long[] ids = new long[MAX_SENDS];
         final ReplicaListener[] listeners = new ReplicaListener[MAX_SENDS];
         int count;
@@ -205,10 +214,21 @@ final class StressCluster {
             this.ring = Arrays.copyOf(ring, ring.length);
         }
 
+        private static String batchOf(final ReplicaRequest request) {
+            return StandardCharsets.US_ASCII
+                    .decode(request.bytes().slice(request.keyOffset(), request.keyLength() - 1))
+                    .toString();
+        }
+
         @Override
         public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
             if (request.kind() == ReplicaRequest.RING_STATE) {
                 listener.onReply(correlationId, TestReply.of(ReplicaReply.VALUE, Version.NONE, ring));
+            } else if (request.keyLength() > KEY.length) {
+                final BlockingQueue<Send> sends = BATCH_SENDS.get(batchOf(request));
+                if (sends != null) {
+                    sends.add(new Send(correlationId, listener));
+                }
             } else {
                 final Sends sends = SENDS.get();
                 if (sends.count < MAX_SENDS) {
