@@ -207,6 +207,10 @@ final class Permit {
 
     /** Ends the read of versions, so that the two round trips of a write do not pass for one that has met a queue. */
     void onVersionsRead(final long nowNs) {
+        // A single read can show distance. The time of a chunk's also depends on its size.
+        if (count <= 1) {
+            limit().onPhaseEnd(flight, nowNs);
+        }
         flight.endPhase(nowNs);
     }
 
