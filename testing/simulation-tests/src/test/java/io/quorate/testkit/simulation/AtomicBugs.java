@@ -79,7 +79,7 @@ final class AtomicBugs {
                     answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
             bug(
                     "SUCCESS_WITHOUT_ACCEPT",
-                    seed("atomicWithoutLoopsAndQueues", 349),
+                    seed("atomicWithoutLoopsAndQueues", 559),
                     answersAtOnce("!attempt.isListed() && listed != null")),
             bug(
                     "FAILURE_FROM_CACHE",
@@ -168,7 +168,7 @@ final class AtomicBugs {
                             "if (!answered.isWon() && !(ended instanceof Stage.Releasing))")),
             bug(
                     "RELEASE_NEVER_IN_DOUBT",
-                    seed("atomicWithoutLoopsAndQueues", 561),
+                    seed("atomicWithoutLoopsAndQueues", 592),
                     in("Proposer", "release.addAttempt(attempt.version());", "")),
             bug(
                     "RELEASE_OF_ANY_VALUE",

@@ -87,11 +87,11 @@ final class CatchUpBugs {
                     in("ReplicaComparison", "stored.refusedCount() > stored.damagedCount()", "false")),
             bug(
                     "AGE_COUNTS_FROM_THE_END",
-                    seed("catchUp", 51),
+                    seed("catchUp", 99),
                     in("ReplicaRepair", "ended.beganNs()", "peers.nowNs()")),
             bug(
                     "SKIPPED_PEER_HIDDEN",
-                    seed("catchUp", 24),
+                    seed("catchUp", 61),
                     in("RepairRound", "unfitCount++; skipped.put(member, problem);", "unfitCount++;")));
 
     private CatchUpBugs() {}

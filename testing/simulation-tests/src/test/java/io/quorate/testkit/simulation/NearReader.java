@@ -7,6 +7,7 @@ import io.quorate.engine.internal.feed.Staleness;
 import io.quorate.engine.internal.local.CopyReads;
 import io.quorate.engine.internal.local.KeyState;
 import io.quorate.engine.internal.local.KeyWatches;
+import io.quorate.engine.internal.operation.NewVersions;
 import io.quorate.metrics.OperationKind;
 import io.quorate.time.Env;
 import io.quorate.version.Version;
@@ -82,6 +83,28 @@ final class NearReader {
                 onError.accept(error);
             }
         };
+    }
+
+    /** A put without its first phase, for a schedule that depends on when the value arrives. */
+    static CompletableFuture<Version> store(final ClientProcess client, final byte[] key) {
+        final Version version = client.engine().part(NewVersions.class).above(Version.NONE);
+        final CompletableFuture<Version> end = new CompletableFuture<>();
+        client.engine()
+                .resume(
+                        OperationKind.PUT,
+                        key,
+                        key,
+                        version,
+                        Crowd.TIMEOUT_NS,
+                        (view, unused) -> {
+                            if (view.error() == null) {
+                                end.complete(version);
+                            } else {
+                                end.completeExceptionally(view.error());
+                            }
+                        },
+                        end);
+        return end;
     }
 
     /** The result is the write's version. */

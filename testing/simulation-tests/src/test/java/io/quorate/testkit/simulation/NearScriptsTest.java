@@ -91,7 +91,7 @@ final class NearScriptsTest {
         // A write reaches node 2 first, whose notice so comes before the copy.
         cut(1, 0);
         route(1, 1).hold(crowd.world.nowNs() + 200 * MS);
-        final CompletableFuture<Version> write = NearReader.write(crowd.clients.get(1), OperationKind.PUT, Crowd.KEY);
+        final CompletableFuture<Version> write = NearReader.store(crowd.clients.get(1), Crowd.KEY);
         crowd.run(50 * MS);
         route(0, 2).cut(true, false, 1);
         final CompletableFuture<KeyState> get = plain.get();
@@ -224,8 +224,7 @@ final class NearScriptsTest {
         NearReader.watch(client, bytes("other-3"), false, seen::add);
         crowd.run(3 * MS);
 
-        final Version version =
-                crowd.await(NearReader.write(crowd.clients.get(1), OperationKind.PUT, bytes("other-3")));
+        final Version version = crowd.await(NearReader.store(crowd.clients.get(1), bytes("other-3")));
         crowd.run(50 * MS);
 
         assertNull(seen.get(0).version());

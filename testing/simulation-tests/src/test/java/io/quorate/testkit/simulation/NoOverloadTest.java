@@ -37,7 +37,7 @@ final class NoOverloadTest {
 
     @Tag("full")
     @ParameterizedTest
-    @CsvSource({"1000, 600", "1000, 1900", "8000, 600", "8000, 1900"})
+    @CsvSource({"1000, 600", "1000, 1900", "8000, 600", "8000, 1200"})
     void shouldFinishALargeBatchWhenTheLinkIsSlow(final int valueBytes, final int msFor128Keys) {
         assertNoWorse(3, 1, load -> {
             load.value = new byte[valueBytes];
@@ -54,7 +54,7 @@ final class NoOverloadTest {
         "BATCH, 100, 300",
         "SET, 600, 300",
         "UPDATE, 300, 300",
-        "PUT, 300, 1000"
+        "PUT, 300, 500"
     })
     void shouldKeepItsRateWhenTheRoundTripChanges(final Job job, final int rate, final int longestMs) {
         assertNoWorse(3, 1, load -> {
@@ -67,7 +67,7 @@ final class NoOverloadTest {
 
     @Tag("full")
     @ParameterizedTest
-    @CsvSource({"GET, 0", "PUT, 0", "PUT, 300", "BATCH, 70", "SET, 70", "UPDATE, 0", "UPDATE, 70"})
+    @CsvSource({"GET, 0", "PUT, 0", "PUT, 150", "BATCH, 70", "SET, 70", "UPDATE, 0", "UPDATE, 70"})
     void shouldOutlastItWhenAProcessPauses(final Job job, final int distanceMs) {
         assertNoWorse(3, 2, load -> {
             load.limitCapacity(2 * MS / requestsOf(job), 0);
@@ -197,10 +197,10 @@ final class NoOverloadTest {
         IntStream.range(0, slowNodes)
                 .forEach(node -> load.cluster.network().route(0, node).setDistance(delayMs * MS));
         load.offer(Job.PUT, 200, 25 * SECOND);
-        load.ended.clear();
+        load.shedCount = 0;
         load.offer(Job.PUT, 200, 3 * SECOND);
 
-        assertEquals(0, load.count(call -> call.result() == Result.NOT_APPLIED), "seed " + LoadedCluster.SEED);
+        assertEquals(0, load.shedCount, "seed " + LoadedCluster.SEED);
     }
 
     @Tag("full")
@@ -216,11 +216,11 @@ final class NoOverloadTest {
 
     @Tag("full")
     @ParameterizedTest
-    @CsvSource({"PUT, 100", "PUT, 250", "PUT, 500", "UPDATE, 200"})
+    @CsvSource({"PUT, 100", "PUT, 250", "PUT, 500", "UPDATE, 400"})
     void shouldGetItsShareWhenAnOlderClientKeepsTheQueuesLong(final Job job, final int callers) {
         final LoadedCluster load = new LoadedCluster(3, 2, client -> client == 0);
         final long untilNs = load.world.nowNs() + 20 * SECOND;
-        load.limitCapacity(2 * MS, 0);
+        load.limitCapacity(2 * MS / requestsOf(Job.PUT), 0);
         for (int i = 0; i < callers; i++) {
             load.repeat(1, Job.PUT, untilNs);
         }

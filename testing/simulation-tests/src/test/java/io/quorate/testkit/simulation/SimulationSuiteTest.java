@@ -133,10 +133,10 @@ class SimulationSuiteTest {
         assertTrue(eventual.staleness().backwardGets() > 0);
 
         final SuiteReport skewed =
-                run(0, 20, THREADS, false, builder -> builder.quorums(3, 2, 2).maxSkewMs(50));
+                run(0, 20, THREADS, false, builder -> builder.quorums(3, 3, 1).maxSkewMs(50));
         assertTrue(skewed.passed(), () -> skewed.failures().toString());
         assertEquals(0, skewed.judgedSeeds());
-        assertTrue(skewed.staleness().lostUpdates() > 0, "skew loses updates");
+        assertTrue(skewed.staleness().lostUpdates() > 0, "skew loses updates in clock order");
         assertEquals(0, skewed.staleness().staleGets(), "quorums meet");
         assertEquals(0, skewed.staleness().backwardGets());
     }

@@ -58,9 +58,8 @@ class SimulationTest {
         System.out.println(runs.describe(consistency.name()));
         assertTrue(failures.isEmpty(), () -> String.join("\n", failures));
         assertTrue(runs.operations() > 100L * SEEDS, () -> "too little happens: " + runs.describe(""));
-        final Set<FaultClass> expected = EnumSet.allOf(FaultClass.class);
-        expected.removeIf(fault -> fault.setsClientClocksApart() && consistency == Consistency.QUORUM);
-        assertEquals(expected, runs.faults().keySet(), "each class of faults happens in some seed");
+        assertEquals(
+                EnumSet.allOf(FaultClass.class), runs.faults().keySet(), "each class of faults happens in some seed");
     }
 
     /** Only the seeds count in which a change has ended. */

@@ -160,7 +160,7 @@ class RunIT {
     void shouldEndTheWaitForItsInstantWhenItIsInterrupted() throws Exception {
         Program.assumeInterruptsAreHeard();
         final Instant at = Instant.now().plusSeconds(3_600);
-        try (Program run = start("--target=noop", "--start-at=" + at)) {
+        try (Program run = Program.start(temp, "run", "--target=noop", "--keys=100", "--start-at=" + at)) {
             run.awaitErr("waiting for ");
             run.signal("INT");
             final Cli.Result result = run.end();
