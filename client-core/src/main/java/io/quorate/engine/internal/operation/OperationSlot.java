@@ -587,6 +587,10 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             return false;
         }
         state.write().version(pending.timestamp(), pending.writerId());
+        // The keys of a batch come in bursts, whose level round trips would pass for distance amid an overload.
+        if (WaitingCaller.progressOf(attachment) == null) {
+            permit.reportVersionRead(state.nowNs());
+        }
         permit.onVersionsRead(state.nowNs());
         return right.tryAllowWrite();
     }

@@ -205,12 +205,13 @@ final class Permit {
         limit().shedding().onFailure(timeoutNs, nowNs);
     }
 
+    /** The read of a write's version may show distance before any write has ended. Comes before {@link #onVersionsRead}. */
+    void reportVersionRead(final long nowNs) {
+        limit().onPhaseEnd(flight, nowNs);
+    }
+
     /** Ends the read of versions, so that the two round trips of a write do not pass for one that has met a queue. */
     void onVersionsRead(final long nowNs) {
-        // A single read can show distance. The time of a chunk's also depends on its size.
-        if (count <= 1) {
-            limit().onPhaseEnd(flight, nowNs);
-        }
         flight.endPhase(nowNs);
     }
 
