@@ -81,7 +81,8 @@ class WithdrawnRightsIT {
                 client.put("key", "value");
                 allowed = true;
             } catch (final QuorateException e) {
-                assertTrue(e.getMessage().contains("orders may not put key key"), e.getMessage());
+                // The rights may end before the put has read its version, or after.
+                assertTrue(e.getMessage().matches(".*orders may not (get|put) key key.*"), e.getMessage());
                 allowed = false;
             }
         }

@@ -160,7 +160,7 @@ class RunIT {
     void shouldEndTheWaitForItsInstantWhenItIsInterrupted() throws Exception {
         Program.assumeInterruptsAreHeard();
         final Instant at = Instant.now().plusSeconds(3_600);
-        try (Program run = Program.start(temp, "run", "--target=noop", "--keys=100", "--start-at=" + at)) {
+        try (Program run = start("--target=noop", "--start-at=" + at)) {
             run.awaitErr("waiting for ");
             run.signal("INT");
             final Cli.Result result = run.end();
@@ -176,6 +176,7 @@ class RunIT {
                 new ArrayList<>(List.of("run", "--timeout=20s", "--attempt-timeout=5s", "--keys=100", "--seed=3"));
         for (final String arg : args) {
             all.removeIf(other -> arg.startsWith("--keys=") && other.startsWith("--keys="));
+            all.removeIf(other -> arg.equals("--target=noop") && other.startsWith("--attempt-timeout="));
             all.add(arg);
         }
         return Program.start(temp, all.toArray(String[]::new));
