@@ -22,6 +22,7 @@ import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.WriteOrder;
 import io.quorate.system.RelayedCluster;
 import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
@@ -165,6 +166,9 @@ final class PartitionIT {
     @Tag("full")
     void shouldLeaveAPutInDoubtWhenLinksToTheMajorityFailOneWay() throws Exception {
         start();
+        final QuorateClient unheard = connect(cluster.client(CLIENT_A).writeOrder(WriteOrder.CLOCK));
+        final QuorateClient unanswered = connect(cluster.client(CLIENT_B).writeOrder(WriteOrder.CLOCK));
+        awaitAllLinks();
         for (final RelayedCluster.Machine node : List.of(NODE_1, NODE_2)) {
             cluster.cutOneWay(CLIENT_A, node);
             cluster.cutOneWay(node, CLIENT_B);
@@ -173,12 +177,19 @@ final class PartitionIT {
 
         assertEquals(
                 Outcome.INDETERMINATE,
-                assertThrows(QuorumNotMetException.class, () -> a.put("unheard", "a"))
+                assertThrows(QuorumNotMetException.class, () -> unheard.put("unheard", "a"))
                         .outcome());
         assertEquals(
                 Outcome.INDETERMINATE,
-                assertThrows(QuorumNotMetException.class, () -> b.put("unanswered", "b"))
+                assertThrows(QuorumNotMetException.class, () -> unanswered.put("unanswered", "b"))
                         .outcome());
+        // A default put sends no value before it has read the version.
+        for (final QuorateClient client : List.of(a, b)) {
+            assertEquals(
+                    Outcome.NOT_APPLIED,
+                    assertThrows(QuorumNotMetException.class, () -> client.put("unread", "value"))
+                            .outcome());
+        }
 
         Poll.until("the put whose replies were lost shows", () -> c.get("unanswered")
                 .found());
@@ -186,6 +197,7 @@ final class PartitionIT {
         heal();
         Poll.until("the put that reached one node shows", () -> c.get("unheard").found());
         assertEquals("a", b.get("unheard").text());
+        assertFalse(b.get("unread").found());
     }
 
     @Test
