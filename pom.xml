@@ -47,7 +47,7 @@
     <module>transport-inprocess</module>
     <module>transport-grpc</module>
     <module>transport-direct</module>
-    <module>integrations/transport-redis</module>
+    <module>transport-redis</module>
     <module>integrations/micrometer</module>
     <module>integrations/opentelemetry</module>
     <module>integrations/jackson</module>
@@ -67,7 +67,7 @@
     <module>load-targets/load-target-cassandra</module>
     <module>server/node-server</module>
     <module>integrations/ycsb</module>
-    <module>support/cli-support</module>
+    <module>cli-support</module>
     <module>server/server-commands</module>
     <module>load-generator</module>
     <module>cli</module>

@@ -224,7 +224,7 @@
                       </includes>
                     </resource>
                     <resource>
-                      <directory>${maven.multiModuleProjectDirectory}/integrations/transport-redis/${output.directory}</directory>
+                      <directory>${maven.multiModuleProjectDirectory}/transport-redis/${output.directory}</directory>
                       <includes>
                         <include>quorate-redis.jar</include>
                       </includes>

@@ -37,7 +37,7 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../../integrations/transport-redis/${output.directory}/quorate-redis.jar</source>
+      <source>../../transport-redis/${output.directory}/quorate-redis.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
@@ -86,7 +86,7 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../../integrations/transport-redis/${output.directory}/third-party/THIRD-PARTY.txt</source>
+      <source>../../transport-redis/${output.directory}/third-party/THIRD-PARTY.txt</source>
       <outputDirectory>third-party</outputDirectory>
       <destName>quorate-redis.txt</destName>
       <fileMode>0644</fileMode>

@@ -181,7 +181,7 @@ class LauncherTest {
     @Tag("slow")
     @Test
     void shouldBuildTheRedisTransportOnlyWhenItIsNamed() throws Exception {
-        final Path module = Files.createDirectories(root.resolve("integrations/transport-redis/target/quick"));
+        final Path module = Files.createDirectories(root.resolve("transport-redis/target/quick"));
         Files.writeString(module.resolve("../../pom.xml"), "<project/>");
         Files.writeString(module.resolve("quorate-redis.jar"), "redis");
         final Path built = root.resolve("target/launcher/quorate-redis.jar");

@@ -8,7 +8,6 @@
     <groupId>io.quorate</groupId>
     <artifactId>quorate-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>quorate-cli-support</artifactId>

@@ -8,7 +8,6 @@
     <groupId>io.quorate</groupId>
     <artifactId>quorate-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>quorate-transport-redis</artifactId>
@@ -27,10 +26,6 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-storage-node</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
       <artifactId>quorate-redis-client</artifactId>
     </dependency>
     <dependency>
@@ -44,6 +39,11 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-storage-node</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
