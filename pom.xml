@@ -46,6 +46,7 @@
     <module>server/storage-rocksdb</module>
     <module>transport-inprocess</module>
     <module>transport-grpc</module>
+    <module>server/node-grpc</module>
     <module>transport-direct</module>
     <module>transport-redis</module>
     <module>integrations/micrometer</module>
@@ -266,6 +267,11 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>quorate-node-grpc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>quorate-storage-rocksdb</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -299,6 +305,12 @@
         <groupId>io.quorate</groupId>
         <artifactId>quorate-transport-grpc</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-transport-grpc</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>

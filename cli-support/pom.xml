@@ -37,6 +37,10 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-grpc</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-node-grpc</artifactId>
+    </dependency>
     <!-- Not part of the program, which finds it beside its own jar. -->
     <dependency>
       <groupId>io.quorate</groupId>

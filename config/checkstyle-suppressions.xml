@@ -18,7 +18,7 @@
   <suppress id="Printing" files="[\\/]src[\\/]test[\\/]"/>
 
   <!-- The client and the node run under simulation; the one class that may look at the real clock is SystemEnv. -->
-  <suppress id="Clock" files="[\\/](testkit|junit|transport-inprocess|transport-grpc|transport-direct|transport-redis|redis-client|etcd-client|ring-source|ring-etcd|micrometer|opentelemetry|spring-cache|load-target-[a-z]+|benchmarks|load-generator|cli|cli-support|server-commands|node-server|node-requests)[\\/]src[\\/]"/>
+  <suppress id="Clock" files="[\\/](testkit|junit|transport-inprocess|transport-grpc|transport-direct|transport-redis|redis-client|etcd-client|ring-source|ring-etcd|micrometer|opentelemetry|spring-cache|load-target-[a-z]+|benchmarks|load-generator|cli|cli-support|server-commands|node-server|node-grpc|node-requests)[\\/]src[\\/]"/>
   <suppress id="Clock" files="[\\/]io[\\/]quorate[\\/]internal[\\/](net[\\/]|tls[\\/]TrialAuthority)"/>
   <suppress id="Clock" files="[\\/]src[\\/]test[\\/]"/>
   <suppress id="Clock" files="[\\/]io[\\/]quorate[\\/]time[\\/]SystemEnv\.java$"/>

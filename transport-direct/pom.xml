@@ -43,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-transport-grpc</artifactId>
+      <artifactId>quorate-node-grpc</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -12,7 +12,7 @@
 
   <artifactId>quorate-transport-grpc</artifactId>
   <name>Quorate gRPC transport</name>
-  <description>The gRPC client transport, and the server that puts a storage node on the wire.</description>
+  <description>The client transport for gRPC: to Quorate nodes, and to servers of the kvstore contract.</description>
 
   <properties>
     <module.name>io.quorate.transport.grpc</module.name>
@@ -24,14 +24,6 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-client-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>quorate-storage-node</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>quorate-node-requests</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -52,10 +44,6 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-services</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -113,124 +101,23 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Scripted servers and messages, for the tests of node-grpc. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-helpers</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- mvn -Pfuzz -Dquick -pl transport-grpc -am test [-Dfuzz.seconds=N] -->
-    <profile>
-      <id>fuzz</id>
-      <properties>
-        <fuzz.seconds>30</fuzz.seconds>
-        <skipTests>true</skipTests>
-      </properties>
-      <dependencies>
-        <dependency>
-          <groupId>com.code-intelligence</groupId>
-          <artifactId>jazzer</artifactId>
-          <version>${jazzer.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <classpathScope>test</classpathScope>
-            </configuration>
-            <executions>
-              <execution>
-                <id>fuzz-seeds</id>
-                <phase>test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <arguments>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>io.quorate.serving.internal.access.AccessFuzzTest</argument>
-                    <argument>${project.build.directory}/fuzz</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>fuzz-CredentialFuzz</id>
-                <phase>test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <arguments>
-                    <argument>-Xmx1g</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.serving.internal.access.CredentialFuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.**${path.separator}io.quorate.internal.**</argument>
-                    <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
-                    <argument>-artifact_prefix=${project.build.directory}/fuzz/CredentialFuzz-</argument>
-                    <argument>-max_total_time=${fuzz.seconds}</argument>
-                    <argument>-max_len=4096</argument>
-                    <argument>-print_final_stats=1</argument>
-                    <argument>${project.build.directory}/fuzz/CredentialFuzz</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>fuzz-GuardedNodeFuzz</id>
-                <phase>test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <arguments>
-                    <argument>-Xmx1g</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.serving.internal.access.GuardedNodeFuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.**${path.separator}io.quorate.internal.**</argument>
-                    <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
-                    <argument>-artifact_prefix=${project.build.directory}/fuzz/GuardedNodeFuzz-</argument>
-                    <argument>-max_total_time=${fuzz.seconds}</argument>
-                    <argument>-max_len=4096</argument>
-                    <argument>-print_final_stats=1</argument>
-                    <argument>${project.build.directory}/fuzz/GuardedNodeFuzz</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>fuzz-Pkcs12Fuzz</id>
-                <phase>test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <arguments>
-                    <argument>-Xmx1g</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.serving.internal.access.Pkcs12Fuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.**${path.separator}io.quorate.internal.**</argument>
-                    <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
-                    <argument>-artifact_prefix=${project.build.directory}/fuzz/Pkcs12Fuzz-</argument>
-                    <argument>-max_total_time=${fuzz.seconds}</argument>
-                    <argument>-max_len=4096</argument>
-                    <argument>-print_final_stats=1</argument>
-                    <argument>${project.build.directory}/fuzz/Pkcs12Fuzz</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- Once more with the oldest gRPC and protobuf that an application may have. -->
     <profile>
       <id>oldest-libraries</id>
@@ -252,9 +139,8 @@
                 </goals>
                 <configuration>
                   <includes>
-                    <include>GrpcClusterTest</include>
                     <include>CausesTest</include>
-                    <include>RenewalTest</include>
+                    <include>OlderClusterTest</include>
                   </includes>
                   <!-- Also when -Dgroups selects among the other tests. -->
                   <groups>any() | none()</groups>
@@ -276,7 +162,17 @@
                     </additionalClasspathDependency>
                     <additionalClasspathDependency>
                       <groupId>io.grpc</groupId>
-                      <artifactId>grpc-services</artifactId>
+                      <artifactId>grpc-protobuf</artifactId>
+                      <version>${oldest.grpc.version}</version>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>io.grpc</groupId>
+                      <artifactId>grpc-stub</artifactId>
+                      <version>${oldest.grpc.version}</version>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>io.grpc</groupId>
+                      <artifactId>grpc-util</artifactId>
                       <version>${oldest.grpc.version}</version>
                     </additionalClasspathDependency>
                   </additionalClasspathDependencies>

@@ -37,6 +37,10 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-grpc</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-node-grpc</artifactId>
+    </dependency>
     <!-- For the warm-up. -->
     <dependency>
       <groupId>io.quorate</groupId>

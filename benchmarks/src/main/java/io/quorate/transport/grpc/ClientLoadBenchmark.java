@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.serving.internal.limits.ClientLimits;
 import io.quorate.serving.internal.limits.ClientLoad;
 import io.quorate.serving.internal.limits.LoadReservation;

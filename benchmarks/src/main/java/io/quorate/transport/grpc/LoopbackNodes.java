@@ -11,6 +11,8 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingState;
 import io.quorate.rocksdb.RocksEngines;
+import io.quorate.server.grpc.GrpcNodeServer;
+import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.time.Env;

@@ -5,7 +5,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
 import io.quorate.ring.RingConfig;
-import io.quorate.transport.grpc.GrpcNodeServerOptions;
+import io.quorate.server.grpc.GrpcNodeServerOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

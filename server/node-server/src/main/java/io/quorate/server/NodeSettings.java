@@ -11,7 +11,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ringsource.RingSource;
 import io.quorate.ringsource.RingSources;
-import io.quorate.transport.grpc.GrpcNodeServerOptions;
+import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.transport.grpc.GrpcTls;
 import java.io.IOException;
 import java.math.BigDecimal;

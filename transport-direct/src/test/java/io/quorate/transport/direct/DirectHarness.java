@@ -1,13 +1,13 @@
 package io.quorate.transport.direct;
 
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.server.grpc.GrpcNodeServer;
+import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.testkit.contract.ContractNodes;
 import io.quorate.testkit.contract.GatedEngine;
 import io.quorate.testkit.contract.ReplicaHarness;
 import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.Transport;
-import io.quorate.transport.grpc.GrpcNodeServer;
-import io.quorate.transport.grpc.GrpcNodeServerOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.quorate.transport.grpc;
 
-import io.grpc.ManagedChannel;
 import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.thread.internal.Pauses;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -130,6 +130,12 @@ public final class GrpcTransport implements Transport {
     }
 
     @Override
+    public <T> @Nullable T unwrap(final Class<T> type) {
+        // Peers and operators make calls of their own, on this transport's threads and credentials.
+        return type == Channels.class ? type.cast(channels) : null;
+    }
+
+    @Override
     public boolean onTransportThread() {
         return threads.isCurrent();
     }
@@ -159,11 +165,6 @@ public final class GrpcTransport implements Transport {
                     "the threads of a gRPC transport have not ended within {} ms",
                     options.closeTimeoutNs() / 1_000_000);
         }
-    }
-
-    /** Creates a channel that connects once, at its first call; for calls other than a client's requests. */
-    ManagedChannel newChannel(final NodeDescriptor node, final boolean pingsWithoutCalls, final Runnable heard) {
-        return channels.open(node, pingsWithoutCalls, heard);
     }
 
     /** For tests. */

@@ -1,7 +1,7 @@
 package io.quorate.load.cli.option;
 
 import io.quorate.engine.NodeStatus;
-import io.quorate.transport.grpc.NodeReport;
+import io.quorate.server.grpc.internal.calls.NodeReport;
 import io.quorate.version.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -15,8 +15,8 @@ import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.StoreCondition;
-import io.quorate.transport.grpc.NodeCommits.Build;
-import io.quorate.transport.grpc.NodeReport.Limits;
+import io.quorate.server.grpc.internal.calls.NodeCommits.Build;
+import io.quorate.server.grpc.internal.calls.NodeReport.Limits;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 

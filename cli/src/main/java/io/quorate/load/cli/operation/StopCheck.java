@@ -9,7 +9,7 @@ import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.TargetCluster;
 import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingSnapshot;
-import io.quorate.transport.grpc.NodeReport.Limits;
+import io.quorate.server.grpc.internal.calls.NodeReport.Limits;
 import io.quorate.transport.internal.fields.SpaceShare;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.quorate.node.RepairScope;
 import io.quorate.node.RepairState;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ringsource.RingSource;
-import io.quorate.transport.grpc.RepairCalls;
+import io.quorate.server.grpc.internal.calls.RepairCalls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;

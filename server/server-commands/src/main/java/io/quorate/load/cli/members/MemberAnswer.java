@@ -1,7 +1,7 @@
 package io.quorate.load.cli.members;
 
 import io.quorate.ring.RingState;
-import io.quorate.transport.grpc.RestoreCalls;
+import io.quorate.server.grpc.internal.calls.RestoreCalls;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

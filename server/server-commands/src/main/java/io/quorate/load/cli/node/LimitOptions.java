@@ -2,7 +2,7 @@ package io.quorate.load.cli.node;
 
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.server.NodeServerBuilder;
-import io.quorate.transport.grpc.GrpcNodeServerOptions;
+import io.quorate.server.grpc.GrpcNodeServerOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -4,7 +4,7 @@ import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.node.PeerEntry;
-import io.quorate.transport.grpc.RestoreCalls.Description;
+import io.quorate.server.grpc.internal.calls.RestoreCalls.Description;
 import io.quorate.validation.KeyText;
 import io.quorate.version.HybridLogicalClock;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.quorate.load.cli.restore;
 
 import io.quorate.node.PeerEntry;
 import io.quorate.node.StoreReader.DamageListener;
-import io.quorate.transport.grpc.RestoreCalls;
+import io.quorate.server.grpc.internal.calls.RestoreCalls;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import io.quorate.node.PeerEntry;
 import io.quorate.node.internal.reset.ClockReset;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
-import io.quorate.transport.grpc.RestoreCalls;
+import io.quorate.server.grpc.internal.calls.RestoreCalls;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

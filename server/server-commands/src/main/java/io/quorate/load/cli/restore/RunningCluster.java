@@ -17,7 +17,7 @@ import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
-import io.quorate.transport.grpc.RestoreCalls;
+import io.quorate.server.grpc.internal.calls.RestoreCalls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

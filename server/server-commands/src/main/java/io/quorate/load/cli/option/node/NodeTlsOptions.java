@@ -3,7 +3,7 @@ package io.quorate.load.cli.option.node;
 import io.quorate.load.cli.option.TlsOptions;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.server.NodeServerBuilder;
-import io.quorate.transport.grpc.GrpcNodeServerOptions;
+import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.transport.grpc.GrpcTls;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -8,10 +8,12 @@ import io.quorate.internal.tls.TokenFile;
 import io.quorate.ring.HostPort;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.DialTimeout;
+import io.quorate.transport.Transport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.internal.netty.GrpcCredentials;
 import io.quorate.transport.grpc.internal.netty.NettyIo;
 import io.quorate.transport.grpc.internal.netty.TransportThreads;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +56,11 @@ public final class Channels {
     /** Creates a channel that connects once, at its first call. */
     // nameResolverFactory is deprecated, but its replacement registers resolvers for the whole process.
     @SuppressWarnings("deprecation")
+    /** Returns the channels of a transport, for calls other than a client's requests. */
+    public static Channels of(final Transport transport) {
+        return Objects.requireNonNull(transport.unwrap(Channels.class), "a transport for gRPC");
+    }
+
     public ManagedChannel open(final NodeDescriptor node, final boolean pingsWithoutCalls, final Runnable heard) {
         final HostPort server = HostPort.parse(node.address());
         channels.removeIf(ManagedChannel::isTerminated);

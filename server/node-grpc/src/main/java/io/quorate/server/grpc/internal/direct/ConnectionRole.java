@@ -1,0 +1,69 @@
+package io.quorate.server.grpc.internal.direct;
+
+import io.quorate.serving.internal.limits.ConnectionCounts;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.frame.RequestFrameReader;
+import io.quorate.transport.internal.packet.PacketReader;
+import io.quorate.transport.internal.packet.Packets;
+
+/**
+ * Learns whether a direct connection is optional, and tells its client whether there is room for more of those.
+ *
+ * <p><b>Threads.</b> The connection's event loop.
+ */
+final class ConnectionRole {
+
+    private final ConnectionCounts counts;
+    private final ConnectionCounts.Place place;
+    private final ConnectionCounts.Eviction eviction;
+    private boolean isKnown;
+    private boolean asksForRoom;
+    private boolean isRoomTold;
+
+    ConnectionRole(
+            final ConnectionCounts counts,
+            final ConnectionCounts.Place place,
+            final ConnectionCounts.Eviction eviction) {
+        this.counts = counts;
+        this.place = place;
+        this.eviction = eviction;
+    }
+
+    /** Takes the client's word. Returns false if the connection is optional and there is no room for it. */
+    boolean onTold(final boolean isOptional) {
+        isKnown = true;
+        asksForRoom = true;
+        if (!isOptional) {
+            counts.markNeeded(place);
+            return true;
+        }
+        counts.markOptional(place, eviction);
+        return counts.hasRoom(place, 0);
+    }
+
+    /**
+     * Clients of release 4 tell no role. But only their optional connections begin with a request for the ring that has
+     * no flags. Those stay until their place is needed, since such a client would dial again every second.
+     */
+    void onPacket(final PacketReader packet) {
+        if (isKnown || packet.type() != Packets.FRAME) {
+            return;
+        }
+        isKnown = true;
+        final RequestFrameReader first =
+                new RequestFrameReader().wrap(packet.buffer(), packet.offset(), packet.length());
+        if (first.next() && first.kind() == ReplicaRequest.RING_STATE && first.flags() == 0) {
+            counts.markOptional(place, eviction);
+        }
+    }
+
+    /** Adds a packet if the room has changed; returns whether it has. */
+    boolean tellRoom(final PacketOutput out) {
+        if (!asksForRoom || counts.hasRoom(place, 1) == isRoomTold) {
+            return false;
+        }
+        isRoomTold = !isRoomTold;
+        out.begin(Packets.ROOM, Packets.FLAG_BYTES).writeIntLE(isRoomTold ? 1 : 0);
+        return true;
+    }
+}

@@ -1,5 +1,0 @@
-/** Netty handlers that close connections before they cost a node much: too many, silent, flooding or not trusted. */
-@NullMarked
-package io.quorate.transport.grpc.internal.server.gate;
-
-import org.jspecify.annotations.NullMarked;
