@@ -69,7 +69,6 @@
     <module>server/node-server</module>
     <module>integrations/ycsb</module>
     <module>cli-support</module>
-    <module>server/server-commands</module>
     <module>load-generator</module>
     <module>cli</module>
     <module>benchmarks</module>
@@ -391,11 +390,6 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-node-server</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
-        <artifactId>quorate-server-commands</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -15,7 +15,7 @@
   <description>What all commands of the program share: options for connections, exit codes, messages, signals.</description>
 
   <properties>
-    <module.name>io.quorate.load.cli.support</module.name>
+    <module.name>io.quorate.cli.support</module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

@@ -12,10 +12,10 @@
 
   <artifactId>quorate-cli</artifactId>
   <name>Quorate command line</name>
-  <description>The quorate program: puts the commands together, and has those for single operations, certificates and the simulation.</description>
+  <description>The quorate program: puts the commands together, and has all but the load generator's.</description>
 
   <properties>
-    <module.name>io.quorate.load.cli</module.name>
+    <module.name>io.quorate.cli</module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <surefire.runOrder>alphabetical</surefire.runOrder>
@@ -34,11 +34,23 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-server-commands</artifactId>
+      <artifactId>quorate-node-server</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-node-server</artifactId>
+      <artifactId>quorate-node-grpc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-storage-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-ring-source</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-transport-grpc</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -55,6 +67,10 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>
@@ -116,7 +132,7 @@
               <outputFile>${project.build.directory}/quorate.jar</outputFile>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>io.quorate.load.cli.Quorate</mainClass>
+                  <mainClass>io.quorate.cli.Quorate</mainClass>
                   <manifestEntries>
                     <Implementation-Title>${project.name}</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>

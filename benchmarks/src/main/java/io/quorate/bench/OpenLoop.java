@@ -1,6 +1,6 @@
 package io.quorate.bench;
 
-import io.quorate.load.workload.Arrivals;
+import io.quorate.load.internal.workload.Arrivals;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,6 +1,6 @@
 package io.quorate.bench;
 
-import io.quorate.load.warmup.Compilers;
+import io.quorate.load.internal.warmup.Compilers;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.function.LongSupplier;

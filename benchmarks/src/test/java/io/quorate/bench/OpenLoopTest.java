@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.workload.Arrivals;
-import io.quorate.load.workload.Schedule;
+import io.quorate.load.internal.workload.Arrivals;
+import io.quorate.load.internal.workload.Schedule;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;

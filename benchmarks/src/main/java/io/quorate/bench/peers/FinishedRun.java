@@ -2,8 +2,8 @@ package io.quorate.bench.peers;
 
 import io.quorate.bench.Cell;
 import io.quorate.bench.results.Row;
-import io.quorate.load.recorded.RecordedRun;
-import io.quorate.load.recorded.RecordedTimeline;
+import io.quorate.load.internal.recorded.RecordedRun;
+import io.quorate.load.internal.recorded.RecordedTimeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

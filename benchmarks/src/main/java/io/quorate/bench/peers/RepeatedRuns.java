@@ -2,8 +2,8 @@ package io.quorate.bench.peers;
 
 import io.quorate.bench.ChildJvm;
 import io.quorate.bench.Logs;
-import io.quorate.load.cli.option.load.ConfigOptions;
-import io.quorate.load.cli.run.RunCommand;
+import io.quorate.load.internal.cli.option.load.ConfigOptions;
+import io.quorate.load.internal.cli.run.RunCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,8 +2,8 @@ package io.quorate.transport.grpc;
 
 import io.quorate.bench.OpenLoop;
 import io.quorate.bench.Spread;
-import io.quorate.load.workload.Arrivals;
-import io.quorate.load.workload.Schedule;
+import io.quorate.load.internal.workload.Arrivals;
+import io.quorate.load.internal.workload.Schedule;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

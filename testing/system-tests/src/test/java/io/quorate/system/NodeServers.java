@@ -3,7 +3,7 @@ package io.quorate.system;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.quorate.QuorateClientBuilder;
-import io.quorate.load.cli.Cli;
+import io.quorate.cli.Cli;
 import io.quorate.node.SyncOptions;
 import io.quorate.server.NodeServer;
 import io.quorate.server.NodeServerBuilder;

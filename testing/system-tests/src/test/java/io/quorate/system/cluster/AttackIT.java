@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Program;
+import io.quorate.cli.Program;
 import io.quorate.node.NodeConfig;
 import io.quorate.system.NodeTransport;
 import io.quorate.system.NumberedKeys;

@@ -3,8 +3,8 @@ package io.quorate.system.cluster;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
 import io.quorate.testkit.SeededRandom;

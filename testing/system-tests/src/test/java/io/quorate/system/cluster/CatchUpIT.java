@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Cli;
+import io.quorate.cli.Cli;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
 import io.quorate.testkit.internal.Poll;

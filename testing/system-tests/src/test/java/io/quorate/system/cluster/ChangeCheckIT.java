@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.PortForward;
-import io.quorate.load.cli.Program;
+import io.quorate.cli.Cli;
+import io.quorate.cli.PortForward;
+import io.quorate.cli.Program;
 import io.quorate.redis.TestRedis;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Program;
-import io.quorate.load.cli.program.ExitCode;
+import io.quorate.cli.Program;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
 import io.quorate.testkit.check.History;

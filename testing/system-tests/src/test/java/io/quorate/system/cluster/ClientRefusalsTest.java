@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.CallOptions;
 import io.quorate.QuorateClient;
+import io.quorate.cli.Cli;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.error.QuorateException;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.program.ExitCode;
 import io.quorate.node.SyncOptions;
 import io.quorate.system.NodeServers;
 import io.quorate.testkit.internal.Poll;

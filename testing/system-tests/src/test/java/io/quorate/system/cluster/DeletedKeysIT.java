@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.program.ExitCode;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
 import io.quorate.testkit.internal.Poll;

@@ -1,8 +1,8 @@
 package io.quorate.system.cluster;
 
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.PortForward;
-import io.quorate.load.cli.Program;
+import io.quorate.cli.Cli;
+import io.quorate.cli.PortForward;
+import io.quorate.cli.Program;
 import io.quorate.node.RecordImport;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;

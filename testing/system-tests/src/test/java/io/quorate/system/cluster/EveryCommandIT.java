@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
 import io.quorate.error.QuorateException;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
 import io.quorate.testkit.internal.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.AsyncAtomicKeys;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
-import io.quorate.load.cli.program.ExitCode;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.quorum.Consistency;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;

@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
-import io.quorate.load.cli.option.NodeStatuses;
-import io.quorate.load.cli.program.ExitCode;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
+import io.quorate.cli.support.internal.option.NodeStatuses;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.node.SyncOptions;
 import io.quorate.redis.TestRedis;
 import io.quorate.system.NodeProcesses;

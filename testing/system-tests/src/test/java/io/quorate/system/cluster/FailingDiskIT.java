@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
-import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
 import io.quorate.testkit.internal.Poll;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.load.Json;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
-import io.quorate.load.cli.program.ExitCode;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
+import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.load.internal.Json;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
 import io.quorate.system.load.PluginRun;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
 import io.quorate.error.OverloadedException;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
 import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.exporter.httpserver.HTTPServer;
 import io.quorate.QuorateClient;
-import io.quorate.load.Json;
+import io.quorate.load.internal.Json;
 import io.quorate.micrometer.QuorateMetrics;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.Project;

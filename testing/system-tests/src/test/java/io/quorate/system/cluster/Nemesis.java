@@ -1,6 +1,6 @@
 package io.quorate.system.cluster;
 
-import io.quorate.load.cli.Program;
+import io.quorate.cli.Program;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.SeededRandom;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.program.ExitCode;
+import io.quorate.cli.Cli;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.cluster.SlippingCluster.Members;
 import java.nio.file.Files;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.PutResult;
 import io.quorate.QuorateClient;
+import io.quorate.cli.Cli;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
-import io.quorate.load.cli.Cli;
 import io.quorate.metrics.Counter;
 import io.quorate.redis.TestRedis;
 import io.quorate.system.NodeProcesses;

@@ -2,7 +2,7 @@ package io.quorate.system.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.cli.Program;
+import io.quorate.cli.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

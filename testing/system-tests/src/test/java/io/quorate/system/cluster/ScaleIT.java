@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Program;
-import io.quorate.load.cli.option.Numbers;
+import io.quorate.cli.Program;
+import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.proto.v1.ScanEntry;
 import io.quorate.proto.v1.ScanResponse;
 import io.quorate.system.NodeProcesses;

@@ -7,7 +7,7 @@ import io.quorate.AtomicKeys;
 import io.quorate.AtomicValue;
 import io.quorate.KeyResult;
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Cli;
+import io.quorate.cli.Cli;
 import io.quorate.metrics.Counter;
 import io.quorate.system.NodeServers;
 import io.quorate.transport.grpc.GrpcTransport;

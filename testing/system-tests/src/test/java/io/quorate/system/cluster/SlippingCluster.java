@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
+import io.quorate.cli.support.internal.option.NodeStatuses;
 import io.quorate.error.QuorateException;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
-import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.ringsource.FileRingSource;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
 import io.quorate.engine.NodeStatus;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;
 import java.io.IOException;

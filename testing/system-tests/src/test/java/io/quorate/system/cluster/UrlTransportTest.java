@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
+import io.quorate.cli.Cli;
 import io.quorate.engine.Replication;
-import io.quorate.load.cli.Cli;
 import io.quorate.metrics.ClientListener;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.RingConfig;

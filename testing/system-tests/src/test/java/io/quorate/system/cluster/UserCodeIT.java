@@ -10,7 +10,7 @@ import io.quorate.CallOptions;
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
-import io.quorate.load.cli.Cli;
+import io.quorate.cli.Cli;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.OperationKind;
 import io.quorate.redis.TestRedis;

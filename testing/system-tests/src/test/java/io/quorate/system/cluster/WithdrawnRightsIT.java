@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
+import io.quorate.cli.Program;
 import io.quorate.error.QuorateException;
-import io.quorate.load.cli.Program;
 import io.quorate.system.NodeTransport;
 import io.quorate.testkit.internal.Ports;
 import io.quorate.testkit.server.TestAuthority;

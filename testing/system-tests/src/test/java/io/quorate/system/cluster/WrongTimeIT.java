@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
 import io.quorate.redis.TestRedis;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.contract.target.ServerProcess;

@@ -3,10 +3,10 @@ package io.quorate.system.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
-import io.quorate.load.cli.program.ExitCode;
-import io.quorate.load.plugin.MemoryPlugin;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
+import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.load.internal.plugin.MemoryPlugin;
 import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.io.InputStream;

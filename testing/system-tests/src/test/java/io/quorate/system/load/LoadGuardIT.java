@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.cli.Cli;
+import io.quorate.cli.Cli;
 import io.quorate.redis.RedisInfo;
 import io.quorate.redis.TestRedis;
 import io.quorate.testkit.internal.Poll;

@@ -3,10 +3,10 @@ package io.quorate.system.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.Json;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
-import io.quorate.load.cli.program.ExitCode;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
+import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.load.internal.Json;
 import io.quorate.system.NodeServers;
 import io.quorate.testkit.internal.Poll;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.quorate.system.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.Json;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
+import io.quorate.load.internal.Json;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.quorate.system.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.cli.Cli;
+import io.quorate.cli.Cli;
 import io.quorate.redis.RedisInfo;
 import io.quorate.redis.TestRedis;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.quorate.system.load;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.Json;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
-import io.quorate.load.cli.program.ExitCode;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
+import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.load.internal.Json;
 import io.quorate.system.Project;
 import java.io.IOException;
 import java.nio.file.Files;

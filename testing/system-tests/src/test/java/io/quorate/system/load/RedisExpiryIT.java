@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.load.Json;
-import io.quorate.load.cli.Cli;
+import io.quorate.cli.Cli;
+import io.quorate.load.internal.Json;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.server.RedisServers;
 import java.nio.file.Files;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.load.Json;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
-import io.quorate.load.cli.program.ExitCode;
+import io.quorate.cli.Cli;
+import io.quorate.cli.Program;
+import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.load.internal.Json;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.server.RedisCluster;
 import io.quorate.testkit.server.RedisServers;

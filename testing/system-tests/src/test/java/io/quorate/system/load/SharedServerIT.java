@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonParser;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.program.ExitCode;
+import io.quorate.cli.Cli;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.system.NodeServers;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.server.EtcdServers;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.load.Json;
+import io.quorate.load.internal.Json;
 import io.quorate.system.Project;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.internal.Poll;

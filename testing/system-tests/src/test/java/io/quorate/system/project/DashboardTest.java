@@ -3,7 +3,7 @@ package io.quorate.system.project;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.Json;
+import io.quorate.load.internal.Json;
 import io.quorate.system.Project;
 import java.io.IOException;
 import java.nio.file.Files;

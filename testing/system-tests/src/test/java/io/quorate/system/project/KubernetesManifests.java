@@ -1,6 +1,6 @@
 package io.quorate.system.project;
 
-import io.quorate.load.Json;
+import io.quorate.load.internal.Json;
 import io.quorate.system.Project;
 import java.io.IOException;
 import java.nio.file.Files;

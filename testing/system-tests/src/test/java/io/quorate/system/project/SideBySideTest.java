@@ -3,7 +3,7 @@ package io.quorate.system.project;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.load.cli.Program;
+import io.quorate.cli.Program;
 import io.quorate.system.Project;
 import io.quorate.testkit.server.Installed;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.quorate.system.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.TestNodes;
+import io.quorate.cli.Cli;
+import io.quorate.cli.TestNodes;
 import io.quorate.node.SyncOptions;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeServer;

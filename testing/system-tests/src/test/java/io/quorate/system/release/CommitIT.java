@@ -3,10 +3,10 @@ package io.quorate.system.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.cli.Program;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.internal.files.BuildCommit;
 import io.quorate.internal.files.ReleaseNumber;
-import io.quorate.load.cli.Program;
-import io.quorate.load.cli.program.ExitCode;
 import io.quorate.testkit.internal.Ports;
 import java.nio.file.Path;
 import java.util.List;

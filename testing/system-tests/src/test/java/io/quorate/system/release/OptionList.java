@@ -21,7 +21,7 @@ public final class OptionList {
     }
 
     static List<String> facts() throws ReflectiveOperationException {
-        final Method program = Class.forName("io.quorate.load.cli.Quorate").getDeclaredMethod("commandLine");
+        final Method program = Class.forName("io.quorate.cli.Quorate").getDeclaredMethod("commandLine");
         program.setAccessible(true);
         final List<String> facts = new ArrayList<>();
         add("quorate", (CommandLine) program.invoke(null), facts);

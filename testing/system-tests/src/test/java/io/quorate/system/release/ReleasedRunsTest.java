@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.TestNodes;
-import io.quorate.load.cli.program.ExitCode;
+import io.quorate.cli.Cli;
+import io.quorate.cli.TestNodes;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.version.Version;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Program;
+import io.quorate.cli.Program;
 import io.quorate.metrics.Counter;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
+import io.quorate.cli.Cli;
+import io.quorate.cli.TestNodes;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.error.QuorateException;
 import io.quorate.error.UnsupportedException;
-import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.TestNodes;
-import io.quorate.load.cli.program.ExitCode;
 import io.quorate.quorum.Consistency;
 import io.quorate.redis.TestRedis;
 import io.quorate.ring.AtomicNames;

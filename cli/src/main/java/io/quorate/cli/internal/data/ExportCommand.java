@@ -1,0 +1,137 @@
+package io.quorate.cli.internal.data;
+
+import io.quorate.QuorateClient;
+import io.quorate.cli.internal.restore.BackupScan;
+import io.quorate.cli.support.internal.option.Exclusion;
+import io.quorate.cli.support.internal.option.HashKeyFile;
+import io.quorate.cli.support.internal.option.Numbers;
+import io.quorate.cli.support.internal.program.UsageError;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Spec;
+
+/** Writes keys and values as JSON Lines. */
+@Command(
+        name = "export",
+        description =
+                "Writes plain and atomic keys with their values to standard output, as JSON Lines. With --backup it needs no cluster and no --target.",
+        footer = {
+            "",
+            "Examples:",
+            "  quorate export --target quorate://127.0.0.1:7001 > all.jsonl",
+            "  quorate export --target quorate://127.0.0.1:7001 user/ | gzip > users.jsonl.gz",
+            "  quorate export --backup backup-1 --backup backup-2 user/ > old.jsonl",
+            "",
+            "Expiry times are kept, and leases are left out. " + ListingCommand.NOTE
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class ExportCommand extends ListingCommand {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private BackupScan backups;
+
+    private long count;
+    private long atomicCount;
+    private long leaseCount;
+    private long expiredCount;
+
+    @Override
+    String print(final Output out) throws InterruptedException {
+        if (backups.isWanted()) {
+            readBackups(out);
+        } else {
+            refuseOptionsOfBackups();
+            try (QuorateClient client = connect()) {
+                out.line(ItemJson.header());
+                list(client, EnumSet.allOf(Item.Kind.class), item -> write(item, out));
+            }
+        }
+        out.line(ItemJson.trailer(count));
+        return "exported " + Numbers.counted(count - atomicCount, "plain key") + " and "
+                + Numbers.counted(atomicCount, "atomic key")
+                + (leaseCount == 0
+                        ? ""
+                        : "; left out " + Numbers.counted(leaseCount, "lease")
+                                + ", which only the holder can renew or release")
+                + (expiredCount == 0 ? "" : "; left out " + Numbers.counted(expiredCount, "key") + " that had expired")
+                + (count + leaseCount + expiredCount == 0
+                        ? Hints.onPrefix(new String(prefix(), StandardCharsets.UTF_8))
+                        : "");
+    }
+
+    private void refuseOptionsOfBackups() {
+        for (final OptionSpec option :
+                Objects.requireNonNull(spec.mixins().get("backups")).options()) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new UsageError(
+                        spec, option.longestName() + " is only for " + BackupScan.OPTION + ": leave it out");
+            }
+        }
+    }
+
+    /** The backups tell how their keys were placed. Only the secret of a keyed hash is not in them. */
+    private void refuseOptionsOfClients() {
+        for (final OptionSpec option :
+                Objects.requireNonNull(spec.mixins().get("options")).options()) {
+            if (!option.longestName().startsWith("--hash")) {
+                Exclusion.check(spec, BackupScan.OPTION, option.longestName());
+            }
+        }
+    }
+
+    private void readBackups(final Output out) {
+        refuseOptionsOfClients();
+        final Path hashKeyFile = spec.findOption("--hash-key-file").getValue();
+        final Instant now = Instant.now();
+        final byte[] prefix = prefix();
+        final String word = new String(prefix, StandardCharsets.UTF_8);
+        if (backups.isUnlistedBackup(word)) {
+            throw new UsageError(
+                    spec,
+                    word + " is a backup, but stands in the place of the prefix: write " + BackupScan.OPTION
+                            + " before each backup. If it is a prefix, run the command in another directory");
+        }
+        backups.run(
+                hashKeyFile == null ? List.of() : List.of(HashKeyFile.read(spec, hashKeyFile)),
+                pace::say,
+                () -> out.line(ItemJson.header()),
+                record -> {
+                    pace.step();
+                    final Item item = Item.of(record);
+                    if (item == null || item.isQueue() || !Listing.hasPrefix(item.key(), prefix)) {
+                        return;
+                    }
+                    if (item.expires() != null && item.expires().isBefore(now)) {
+                        expiredCount++;
+                    } else {
+                        write(item, out);
+                    }
+                });
+        if (atomicCount > 0) {
+            pace.say(
+                    "an import with --overwrite takes atomic keys back too: a counter hands out its numbers a second time, and a deleted session or token returns."
+                            + " To leave them out, pass the file through jq -c 'select((.key or .keyBase64) and (.atomic | not))'");
+        }
+    }
+
+    private void write(final Item item, final Output out) {
+        if (item.isLease()) {
+            leaseCount++;
+        } else {
+            out.line(ItemJson.forExport(item));
+            count++;
+            atomicCount += item.kind() == Item.Kind.ATOMIC ? 1 : 0;
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package io.quorate.cli.internal.data;
+
+import io.quorate.AsyncAtomicKeys;
+import io.quorate.CallOptions;
+import io.quorate.GetResult;
+import io.quorate.KeyResult;
+import io.quorate.PutResult;
+import io.quorate.QuorateClient;
+import io.quorate.cli.support.internal.option.Numbers;
+import io.quorate.error.BatchFailedException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** Writes keys as any client would, many at a time, and counts what became of them. */
+final class Importer {
+    static final int IN_FLIGHT = 512;
+    private static final long MAX_BYTES_IN_FLIGHT = 4 << 20;
+
+    /** A write in doubt ends the import, so it gets the time that a retry would have had. */
+    private static final Duration SHORTEST_TIMEOUT = Duration.ofNanos(Pipeline.RETRY_NS);
+
+    private static final int FIRST_REPLY_BYTES = 256 << 10;
+    private static final int DECAY = 64;
+
+    private enum Effect {
+        WRITTEN,
+        EQUAL,
+        DIFFERENT,
+        HIDDEN,
+        FROM_THE_FUTURE,
+        EXPIRED
+    }
+
+    private final QuorateClient client;
+    private final CallOptions options;
+    private final boolean overwrites;
+    private final Batcher<byte[], GetResult> gets;
+    private final Batcher<Item, PutResult> puts;
+    private final Pipeline writes = new Pipeline(IN_FLIGHT);
+    private final Set<ByteBuffer> keysInFlight = new HashSet<>();
+    private final Map<Effect, Long> counts = new EnumMap<>(Effect.class);
+    private long bytesInFlight;
+    private long doneLine;
+
+    /** Replies bring the stored values, which may be far larger than the file's. This follows the largest of late. */
+    private final AtomicInteger replyBytes = new AtomicInteger(FIRST_REPLY_BYTES);
+
+    Importer(final QuorateClient client, final Duration timeout, final boolean overwrites) {
+        this.client = client;
+        this.options = CallOptions.DEFAULT
+                .withWantPrevious(false)
+                .withTimeout(Collections.max(List.of(timeout, SHORTEST_TIMEOUT)));
+        this.overwrites = overwrites;
+        this.gets = new Batcher<>(keys -> client.async().getAllBytes(keys, CallOptions.DEFAULT));
+        this.puts = new Batcher<>(items -> client.async()
+                .putAllBytes(
+                        items.stream().map(Item::key).toList(),
+                        items.stream().map(Item::value).toList(),
+                        options)
+                .exceptionallyCompose(Importer::resultsOf));
+    }
+
+    /** Each line is retried or reported by its own error. */
+    private static CompletableFuture<List<KeyResult<PutResult>>> resultsOf(final Throwable error) {
+        return (error instanceof CompletionException ? error.getCause() : error) instanceof BatchFailedException failed
+                ? CompletableFuture.completedFuture(KeyResult.listOf(failed, PutResult.class))
+                : CompletableFuture.failedFuture(error);
+    }
+
+    void add(final Item item, final long line) {
+        final ByteBuffer key = ByteBuffer.wrap(item.key());
+        // Two lines with one key apply in their order.
+        while (bytesInFlight > MAX_BYTES_IN_FLIGHT || !keysInFlight.add(key)) {
+            writes.finishOldest();
+        }
+        final int bytes = Math.max(item.value().length, replyBytes.updateAndGet(last -> last - last / DECAY));
+        bytesInFlight += bytes;
+        writes.start(() -> item.kind() == Item.Kind.ATOMIC ? writeAtomic(item) : writePlain(item), effect -> {
+            keysInFlight.remove(key);
+            bytesInFlight -= bytes;
+            counts.merge(effect, 1L, Long::sum);
+            doneLine = line;
+        });
+    }
+
+    void finish() {
+        writes.finishAll();
+    }
+
+    private CompletableFuture<Effect> writePlain(final Item item) {
+        return overwrites
+                ? put(item)
+                : gets.call(item.key())
+                        .thenCompose(found -> found.found()
+                                ? CompletableFuture.completedFuture(compare(item, found.value()))
+                                : put(item));
+    }
+
+    private CompletableFuture<Effect> put(final Item item) {
+        return FutureVersions.orIfBlocked(
+                puts.call(item)
+                        .thenCompose(put -> HiddenWrites.isHidden(client, put.superseded())
+                                ? causeOfLoss(item)
+                                : CompletableFuture.completedFuture(Effect.WRITTEN)),
+                Effect.FROM_THE_FUTURE);
+    }
+
+    /** A put that does not ask for the previous value does not learn its version either. */
+    private CompletableFuture<Effect> causeOfLoss(final Item item) {
+        return gets.call(item.key())
+                .thenApply(found ->
+                        FutureVersions.isFromTheFuture(found.version()) ? Effect.FROM_THE_FUTURE : Effect.HIDDEN);
+    }
+
+    /** Fails if newer versions have kept any write from taking effect. */
+    void requireEffect() {
+        FutureVersions.requireNone(counts.getOrDefault(Effect.FROM_THE_FUTURE, 0L));
+        HiddenWrites.requireNone(counts.getOrDefault(Effect.HIDDEN, 0L));
+    }
+
+    private CompletableFuture<Effect> writeAtomic(final Item item) {
+        final Instant expires = item.expires();
+        if (expires != null && expires.isBefore(Instant.now())) {
+            return CompletableFuture.completedFuture(Effect.EXPIRED);
+        }
+        final AsyncAtomicKeys lasting = client.atomic().async().with(options);
+        final AsyncAtomicKeys keys = expires == null ? lasting : lasting.withExpiry(expires);
+        return (overwrites ? keys.put(item.key(), item.value()) : keys.putIfAbsent(item.key(), item.value()))
+                .thenApply(result -> result.applied()
+                        ? Effect.WRITTEN
+                        : compare(item, result.value().bytes()));
+    }
+
+    private Effect compare(final Item item, final byte @Nullable [] stored) {
+        replyBytes.accumulateAndGet(stored == null ? 0 : stored.length, Math::max);
+        return Arrays.equals(item.value(), stored) ? Effect.EQUAL : Effect.DIFFERENT;
+    }
+
+    /** The number of the last line that {@link #result} counts. */
+    long doneLine() {
+        return doneLine;
+    }
+
+    String result() {
+        return "wrote " + Numbers.counted(counts.getOrDefault(Effect.WRITTEN, 0L), "key")
+                + part(Effect.EQUAL, "had that value already")
+                + part(Effect.DIFFERENT, "kept another value, which --overwrite would replace")
+                + part(Effect.HIDDEN, "kept a newer version")
+                + part(Effect.FROM_THE_FUTURE, "kept a version from the future") + part(Effect.EXPIRED, "had expired");
+    }
+
+    private String part(final Effect effect, final String words) {
+        final Long count = counts.get(effect);
+        return count == null ? "" : "; " + Numbers.counted(count, "key") + " " + words;
+    }
+}

@@ -1,0 +1,98 @@
+package io.quorate.cli.internal.data;
+
+import io.quorate.AtomicValue;
+import io.quorate.GetResult;
+import io.quorate.cli.support.internal.program.CommandFailure;
+import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.engine.internal.atomic.LeaseQueue;
+import io.quorate.engine.internal.atomic.LeaseValue;
+import io.quorate.node.PeerEntry;
+import io.quorate.quorum.internal.atomic.Entry;
+import io.quorate.quorum.internal.atomic.Envelope;
+import io.quorate.ring.AtomicNames;
+import io.quorate.transport.AtomicStates;
+import io.quorate.validation.KeyText;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key with its value.
+ *
+ * @param version null if it comes from a file
+ * @param expires null if it never does
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record Item(
+        Kind kind,
+        byte[] key,
+        byte[] value,
+        @Nullable Version version,
+        @Nullable Instant expires) {
+    /** A plain and an atomic key with the same name are different keys. */
+    public enum Kind {
+        /** Of {@code client.get}. */
+        PLAIN,
+        /** Of {@code client.atomic().get}. */
+        ATOMIC;
+
+        Kind other() {
+            return this == PLAIN ? ATOMIC : PLAIN;
+        }
+    }
+
+    /** {@return what a get has found; null if the key is absent} */
+    public static @Nullable Item of(final byte[] key, final GetResult found) {
+        final byte[] value = found.value();
+        return value == null ? null : new Item(Kind.PLAIN, key, value, found.version(), null);
+    }
+
+    /** {@return the same for an atomic key} */
+    public static @Nullable Item of(final byte[] key, final AtomicValue found) {
+        final byte[] value = found.bytes();
+        return value == null ? null : new Item(Kind.ATOMIC, key, value, found.version(), found.expiresAt());
+    }
+
+    /** The key of a stored record, whose value may have expired; null if it has none. */
+    static @Nullable Item of(final PeerEntry record) {
+        if (record.tombstone()) {
+            return null;
+        }
+        if (!AtomicNames.isState(record.key())) {
+            return new Item(
+                    Kind.PLAIN, record.key(), record.value(), new Version(record.timestamp(), record.writerId()), null);
+        }
+        final Envelope state = Envelope.decode(record.value());
+        if (state == null) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "atomic key " + KeyText.of(AtomicNames.keyOf(record.key()))
+                            + " has an unknown format: use the release that wrote it");
+        }
+        final Entry entry = state.entry();
+        return entry == null
+                ? null
+                : new Item(
+                        Kind.ATOMIC,
+                        AtomicNames.keyOf(record.key()),
+                        entry.value(),
+                        entry.version(),
+                        entry.expiresAtMs() == AtomicStates.NEVER ? null : Instant.ofEpochMilli(entry.expiresAtMs()));
+    }
+
+    boolean isLease() {
+        return kind == Kind.ATOMIC && LeaseValue.isLease(value);
+    }
+
+    /** Lease queues belong to the library, and are never shown as keys. */
+    boolean isQueue() {
+        return kind == Kind.ATOMIC && LeaseQueue.isQueue(key, value);
+    }
+
+    Instant written() {
+        return Instant.ofEpochMilli(
+                HybridLogicalClock.wallMsOf(Objects.requireNonNull(version).timestamp()));
+    }
+}

@@ -1,0 +1,5 @@
+/** How commands find, dial and verify the members of a cluster. */
+@NullMarked
+package io.quorate.cli.internal.members;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** {@code quorate redis}. */
+@NullMarked
+package io.quorate.cli.internal.redis;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,244 @@
+package io.quorate.cli.internal.restore;
+
+import io.quorate.cli.internal.members.MemberAnswer;
+import io.quorate.cli.internal.members.MemberFinder;
+import io.quorate.cli.support.internal.program.CommandFailure;
+import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.RecordImport;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.RingState;
+import io.quorate.server.grpc.internal.calls.RestoreCalls;
+import io.quorate.server.grpc.internal.calls.RestoreCalls.Description;
+import io.quorate.version.HybridLogicalClock;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+
+/**
+ * The cluster that receives the records. Each record goes to all replicas of its key, so that no repair is needed
+ * afterwards. Not thread-safe.
+ */
+final class Destination implements AutoCloseable {
+
+    private static final int MAX_CONCURRENT_CALLS = 32;
+
+    private final RestoreCounts counts = new RestoreCounts();
+    private final RingState state;
+    private final RingSnapshot ring;
+    private final long connectedMs = System.currentTimeMillis();
+    private boolean wasEmpty = true;
+    private boolean isRestoring;
+
+    /** By node index. */
+    private final List<Member> members = new ArrayList<>();
+
+    private final ExecutorService callers = Executors.newFixedThreadPool(MAX_CONCURRENT_CALLS, task -> {
+        final Thread thread = new Thread(task, "quorate-restore");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    /** Connects to all members, and waits until they accept records. */
+    Destination(final MemberFinder nodes, final RingState state, final Placements placements) {
+        if (!state.former().isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the members of the cluster are changing: let 'quorate cluster resume' end that, then restore");
+        }
+        this.state = state;
+        this.ring = placements.of(state, "the cluster to restore into");
+        final Map<String, MemberAnswer> answers = nodes.find(ring.nodes());
+        for (final NodeDescriptor node : ring.nodes()) {
+            try {
+                final RestoreCalls calls = Objects.requireNonNull(answers.get(node.name()))
+                        .orElseThrow()
+                        .calls();
+                calls.write(state, List.of());
+                members.add(new Member(node.name(), calls, calls.describe()));
+                wasEmpty &= calls.isEmpty();
+                isRestoring |= calls.isRestoring();
+            } catch (final IOException e) {
+                throw new CommandFailure(
+                        ExitCode.CANNOT_CONNECT,
+                        node.name() + " takes no records: " + e.getMessage()
+                                + "; a restore needs all members up and voting, and nothing was written",
+                        e);
+            }
+        }
+    }
+
+    /**
+     * Makes the members refuse clients if the cluster has nothing of its own to serve: it is empty, or an earlier restore has not ended.
+     *
+     * @return whether they refuse them
+     */
+    boolean refuseClientsIfNew() throws IOException {
+        if (wasEmpty || isRestoring) {
+            setRestoring(true);
+        }
+        return isRestoring;
+    }
+
+    /** After a restore that has written nothing. What an earlier one has left incomplete stays hidden. */
+    void serveClientsIfEmpty() throws IOException {
+        if (wasEmpty) {
+            serveClients();
+        }
+    }
+
+    void serveClients() throws IOException {
+        if (isRestoring) {
+            setRestoring(false);
+        }
+    }
+
+    private void setRestoring(final boolean value) throws IOException {
+        for (final Member member : members) {
+            try {
+                member.calls.setRestoring(value);
+            } catch (final IOException e) {
+                throw new IOException(member.name + " cannot note the state of the restore: " + e.getMessage(), e);
+            }
+        }
+        isRestoring = value;
+    }
+
+    /** {@return each member's description of itself} */
+    List<Description> descriptions() {
+        return members.stream().map(member -> member.description).toList();
+    }
+
+    boolean isOriginOf(final Source source) {
+        return descriptions().stream().anyMatch(node -> source.isOf(node.history()));
+    }
+
+    /** When the oldest backup of this very cluster in a source was made: 0 if there is none, and 1 if one may be of any age. */
+    long oldestOwnBackupMs(final Source source) {
+        return source.copies().stream()
+                .filter(copy -> !copy.age().equals(Copy.Age.LIVE))
+                .filter(copy -> descriptions().stream().anyMatch(node -> copy.mayBeOf(node.history(), names())))
+                .mapToLong(copy -> copy.age().isExact() ? copy.age().timeMs() : 1)
+                .min()
+                .orElse(0);
+    }
+
+    /** Tells which records of a source this cluster may have deleted without a trace. */
+    Predicate<PeerEntry> forgottenOf(final Source source) {
+        final boolean isOrigin = isOriginOf(source);
+        final long purgedUpTo = descriptions().stream()
+                .map(Description::atomicPurgedUpTo)
+                .max(Long::compareUnsigned)
+                .orElseThrow();
+        return record -> isOrigin
+                && RecordImport.mayBeDeleted(record, purgedUpTo, connectedMs - HybridLogicalClock.DEFAULT_MAX_AHEAD_MS);
+    }
+
+    RestoreCounts counts() {
+        return counts;
+    }
+
+    List<String> names() {
+        return members.stream().map(member -> member.name).toList();
+    }
+
+    /** {@return an identity that changes with the ring, and when a member loses its store} */
+    String identity() {
+        return state.epoch() + " " + state.fingerprintText() + " "
+                + descriptions().stream().map(Description::store).toList();
+    }
+
+    /** Whether a record can be added before the next {@link #flush}. */
+    boolean hasCapacityFor(final PeerEntry record) {
+        return replicasOf(record).stream().allMatch(member -> member.batch.hasCapacityFor(record));
+    }
+
+    /** Buffers a record for the next {@link #flush}. */
+    void add(final PeerEntry record) throws IOException {
+        for (final Member member : replicasOf(record)) {
+            member.add(record);
+        }
+    }
+
+    /**
+     * Returns when every added record is durable on all its replicas. Each call to a member has its own deadline.
+     *
+     * @param refusesDeleted whether to fail if the cluster has forgotten more than {@link #forgottenOf} knows
+     * @param backupMs fail once the cluster has purged the tombstones of deletes since this time; 0 not to
+     */
+    void flush(final boolean refusesDeleted, final long backupMs) throws IOException, InterruptedException {
+        final List<Callable<Member>> calls = members.stream()
+                .filter(member -> !member.batch.isEmpty())
+                .<Callable<Member>>map(member -> () -> member.send(state, refusesDeleted, backupMs, counts))
+                .toList();
+        for (final Future<Member> call : callers.invokeAll(calls)) {
+            try {
+                call.get();
+            } catch (final ExecutionException e) {
+                throw new IOException(
+                        e.getCause() == null ? e.getMessage() : e.getCause().getMessage(), e);
+            }
+        }
+        counts.endBatch();
+    }
+
+    private List<Member> replicasOf(final PeerEntry record) {
+        final int slot = ring.slotOf(ring.hash(record.key(), 0, record.key().length));
+        final List<Member> replicas = new ArrayList<>(ring.replicaCount());
+        for (int rank = 0; rank < ring.replicaCount(); rank++) {
+            replicas.add(members.get(ring.replica(slot, rank)));
+        }
+        return replicas;
+    }
+
+    @Override
+    public void close() {
+        callers.shutdownNow();
+    }
+
+    /** A member, and its batch of unsent records. */
+    private static final class Member {
+        private final String name;
+        private final RestoreCalls calls;
+        private final Description description;
+        private final RecordBatch batch;
+
+        Member(final String name, final RestoreCalls calls, final Description description) {
+            this.name = name;
+            this.calls = calls;
+            this.description = description;
+            this.batch = new RecordBatch(description.maxValueBytes());
+        }
+
+        void add(final PeerEntry record) throws IOException {
+            // The node checks this too, but gRPC would refuse an oversized message first, with an unhelpful error.
+            final String problem =
+                    RecordImport.problemOf(record, description.maxKeyBytes(), description.maxValueBytes());
+            if (problem != null) {
+                throw new IOException(name + " needs the limits of the old cluster's nodes: " + problem);
+            }
+            batch.add(record);
+        }
+
+        Member send(final RingState ring, final boolean refusesDeleted, final long backupMs, final RestoreCounts counts)
+                throws IOException {
+            final List<PeerEntry> records = batch.take();
+            try {
+                counts.add(records, calls.importRecords(ring, records, refusesDeleted, backupMs));
+            } catch (final IOException e) {
+                throw new IOException(name + " takes no records: " + e.getMessage(), e);
+            }
+
+            return this;
+        }
+    }
+}

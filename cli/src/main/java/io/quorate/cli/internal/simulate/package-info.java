@@ -1,0 +1,5 @@
+/** {@code quorate simulate}. */
+@NullMarked
+package io.quorate.cli.internal.simulate;
+
+import org.jspecify.annotations.NullMarked;

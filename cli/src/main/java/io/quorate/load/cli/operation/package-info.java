@@ -1,5 +1,0 @@
-/** {@code quorate get}, {@code put}, {@code delete}, {@code purge} and {@code ring}. */
-@NullMarked
-package io.quorate.load.cli.operation;
-
-import org.jspecify.annotations.NullMarked;

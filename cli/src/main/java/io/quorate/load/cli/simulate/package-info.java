@@ -1,5 +1,0 @@
-/** {@code quorate simulate}. */
-@NullMarked
-package io.quorate.load.cli.simulate;
-
-import org.jspecify.annotations.NullMarked;

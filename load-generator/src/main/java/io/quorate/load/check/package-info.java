@@ -1,5 +1,0 @@
-/** Checks reads under load against the writes known to be in effect, in constant memory. */
-@NullMarked
-package io.quorate.load.check;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What every command that makes a load checks and remarks on. */
-@NullMarked
-package io.quorate.load.cli.judge;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The options of the commands that generate load. */
-@NullMarked
-package io.quorate.load.cli.option.load;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Configuration files for commands. */
-@NullMarked
-package io.quorate.load.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Starts operations at their intended times, whatever happened to earlier ones. */
-@NullMarked
-package io.quorate.load.engine;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A failover, explained: the user's commands that cause it, and what it cost. */
-@NullMarked
-package io.quorate.load.failover;
-
-import org.jspecify.annotations.NullMarked;

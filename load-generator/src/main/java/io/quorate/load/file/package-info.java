@@ -1,5 +1,0 @@
-/** Names and content of the user's files. */
-@NullMarked
-package io.quorate.load.file;
-
-import org.jspecify.annotations.NullMarked;

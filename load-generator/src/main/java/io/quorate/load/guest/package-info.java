@@ -1,5 +1,0 @@
-/** Keeps a load from harming the other users of its servers. */
-@NullMarked
-package io.quorate.load.guest;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Merges the results of several generators without loss. */
-@NullMarked
-package io.quorate.load.merge;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Recorders for the times of all operations, by tag. */
-@NullMarked
-package io.quorate.load.record;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The results of a run: table, run folder, verdict. */
-@NullMarked
-package io.quorate.load.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds the highest rate that meets objectives, and measures other rates. */
-@NullMarked
-package io.quorate.load.search;
-
-import org.jspecify.annotations.NullMarked;

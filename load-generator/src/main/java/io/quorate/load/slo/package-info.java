@@ -1,5 +1,0 @@
-/** Objectives for a run, and whether it met them. */
-@NullMarked
-package io.quorate.load.slo;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The targets that come with the load generator: Quorate clusters, simulated servers, and one that does nothing. */
-@NullMarked
-package io.quorate.load.target;
-
-import org.jspecify.annotations.NullMarked;

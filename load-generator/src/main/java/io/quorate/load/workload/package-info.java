@@ -1,5 +1,0 @@
-/** Determines what is sent and when: a pure function of seed and index, the same on every machine. */
-@NullMarked
-package io.quorate.load.workload;
-
-import org.jspecify.annotations.NullMarked;

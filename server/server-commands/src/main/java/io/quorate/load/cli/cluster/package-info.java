@@ -1,5 +1,0 @@
-/** {@code quorate cluster}. */
-@NullMarked
-package io.quorate.load.cli.cluster;
-
-import org.jspecify.annotations.NullMarked;

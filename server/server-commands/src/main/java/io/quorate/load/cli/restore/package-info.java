@@ -1,5 +1,0 @@
-/** The command that writes backups, or the records of another cluster, into a running cluster. */
-@NullMarked
-package io.quorate.load.cli.restore;
-
-import org.jspecify.annotations.NullMarked;
