@@ -74,7 +74,7 @@
         <configuration>
           <!-- Ours refers to what is generated. -->
           <sourcepath>${project.basedir}/src/main/java;${project.build.directory}/generated-sources/protobuf</sourcepath>
-          <excludePackageNames>io.quorate.etcd.rpc</excludePackageNames>
+          <excludePackageNames>io.quorate.etcd.internal.rpc</excludePackageNames>
         </configuration>
       </plugin>
       <plugin>

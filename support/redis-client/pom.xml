@@ -107,7 +107,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.redis.RespReaderFuzz</argument>
+                    <argument>--target_class=io.quorate.redis.internal.RespReaderFuzz</argument>
                     <argument>--instrumentation_includes=io.quorate.redis.**</argument>
                     <argument>--reproducer_path=${project.build.directory}</argument>
                     <argument>-artifact_prefix=${project.build.directory}/RespReaderFuzz-</argument>

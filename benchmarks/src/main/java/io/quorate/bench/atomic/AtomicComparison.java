@@ -5,7 +5,7 @@ import io.quorate.bench.Cell;
 import io.quorate.bench.Rounds;
 import io.quorate.bench.peers.Program;
 import io.quorate.bench.results.Results;
-import io.quorate.etcd.rpc.StatusResponse;
+import io.quorate.etcd.internal.rpc.StatusResponse;
 import io.quorate.testkit.contract.target.TargetServer;
 import java.io.IOException;
 import java.time.Duration;

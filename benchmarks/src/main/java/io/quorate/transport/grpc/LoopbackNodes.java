@@ -10,7 +10,7 @@ import io.quorate.node.SyncMode;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingState;
-import io.quorate.rocksdb.RocksEngines;
+import io.quorate.rocksdb.internal.RocksEngines;
 import io.quorate.server.grpc.GrpcNodeServer;
 import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.testkit.server.TestAuthority;

@@ -1,7 +1,7 @@
 package io.quorate.cache;
 
 import io.quorate.error.RedactedException;
-import io.quorate.serializer.SerializerErrors;
+import io.quorate.serializer.internal.SerializerErrors;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;

@@ -1,6 +1,6 @@
 package io.quorate.cache;
 
-import io.quorate.serializer.ValueSerializer;
+import io.quorate.serializer.internal.ValueSerializer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

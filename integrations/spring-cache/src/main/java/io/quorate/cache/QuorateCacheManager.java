@@ -1,7 +1,7 @@
 package io.quorate.cache;
 
 import io.quorate.QuorateClient;
-import io.quorate.serializer.ValueSerializer;
+import io.quorate.serializer.internal.ValueSerializer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.quorate.cache;
 
-import io.quorate.serializer.ValueSerializer;
+import io.quorate.serializer.internal.ValueSerializer;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

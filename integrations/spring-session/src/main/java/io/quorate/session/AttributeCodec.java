@@ -1,8 +1,8 @@
 package io.quorate.session;
 
 import io.quorate.error.RedactedException;
-import io.quorate.serializer.SerializerErrors;
-import io.quorate.serializer.ValueSerializer;
+import io.quorate.serializer.internal.SerializerErrors;
+import io.quorate.serializer.internal.ValueSerializer;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.lang.reflect.Proxy;

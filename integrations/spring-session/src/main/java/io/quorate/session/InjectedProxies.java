@@ -1,6 +1,6 @@
 package io.quorate.session;
 
-import io.quorate.serializer.ValueSerializer;
+import io.quorate.serializer.internal.ValueSerializer;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;

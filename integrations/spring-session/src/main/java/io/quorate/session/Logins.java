@@ -1,7 +1,7 @@
 package io.quorate.session;
 
 import io.quorate.error.QuorateException;
-import io.quorate.serializer.SerializerErrors;
+import io.quorate.serializer.internal.SerializerErrors;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;

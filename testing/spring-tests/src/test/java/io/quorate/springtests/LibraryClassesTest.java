@@ -31,7 +31,7 @@ import com.google.common.collect.Range;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeMultimap;
 import com.google.common.primitives.Ints;
-import io.quorate.serializer.ValueSerializer;
+import io.quorate.serializer.internal.ValueSerializer;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.FetchType;

@@ -1,7 +1,7 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RespReply;
-import io.quorate.redis.RespWriter;
+import io.quorate.redis.internal.RespReply;
+import io.quorate.redis.internal.RespWriter;
 import io.quorate.ring.AtomicNames;
 import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.RefusalSink;

@@ -1,7 +1,7 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisBurst;
-import io.quorate.redis.RespWriter;
+import io.quorate.redis.internal.RedisBurst;
+import io.quorate.redis.internal.RespWriter;
 
 /**
  * The commands that requests to one store share when they are sent at the same time. Each identity has its own, so a store is never sent under

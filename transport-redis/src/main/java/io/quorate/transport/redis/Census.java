@@ -1,7 +1,7 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RespReply;
-import io.quorate.redis.RespWriter;
+import io.quorate.redis.internal.RespReply;
+import io.quorate.redis.internal.RespWriter;
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisConnection;
-import io.quorate.redis.RedisFailure;
-import io.quorate.redis.RedisInfo;
-import io.quorate.redis.RedisListener;
+import io.quorate.redis.internal.RedisConnection;
+import io.quorate.redis.internal.RedisFailure;
+import io.quorate.redis.internal.RedisInfo;
+import io.quorate.redis.internal.RedisListener;
 import io.quorate.transport.internal.SilenceWatch;
 import java.util.function.Consumer;
 

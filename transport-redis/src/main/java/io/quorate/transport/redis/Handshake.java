@@ -1,7 +1,7 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisConnection;
-import io.quorate.redis.RedisInfo;
+import io.quorate.redis.internal.RedisConnection;
+import io.quorate.redis.internal.RedisInfo;
 import io.quorate.transport.redis.MarkerCommands.Step;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisConnection;
-import io.quorate.redis.RedisFailure;
-import io.quorate.redis.RedisInfo;
-import io.quorate.redis.RedisLimits;
-import io.quorate.redis.RedisListener;
+import io.quorate.redis.internal.RedisConnection;
+import io.quorate.redis.internal.RedisFailure;
+import io.quorate.redis.internal.RedisInfo;
+import io.quorate.redis.internal.RedisLimits;
+import io.quorate.redis.internal.RedisListener;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

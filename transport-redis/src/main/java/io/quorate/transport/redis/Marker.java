@@ -1,6 +1,6 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RespReply;
+import io.quorate.redis.internal.RespReply;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;

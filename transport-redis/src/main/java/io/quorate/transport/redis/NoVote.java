@@ -1,6 +1,6 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisInfo;
+import io.quorate.redis.internal.RedisInfo;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 

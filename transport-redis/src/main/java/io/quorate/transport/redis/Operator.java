@@ -1,9 +1,9 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisFailure;
-import io.quorate.redis.RedisLimits;
-import io.quorate.redis.RedisThreads;
-import io.quorate.redis.RedisTls;
+import io.quorate.redis.internal.RedisFailure;
+import io.quorate.redis.internal.RedisLimits;
+import io.quorate.redis.internal.RedisThreads;
+import io.quorate.redis.internal.RedisTls;
 import io.quorate.ring.NodeDescriptor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

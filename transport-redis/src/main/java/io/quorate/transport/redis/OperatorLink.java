@@ -1,12 +1,12 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisCall;
-import io.quorate.redis.RedisConnection;
-import io.quorate.redis.RedisFailure;
-import io.quorate.redis.RedisInfo;
-import io.quorate.redis.RedisListener;
-import io.quorate.redis.RespReply;
-import io.quorate.redis.RespWriter;
+import io.quorate.redis.internal.RedisCall;
+import io.quorate.redis.internal.RedisConnection;
+import io.quorate.redis.internal.RedisFailure;
+import io.quorate.redis.internal.RedisInfo;
+import io.quorate.redis.internal.RedisListener;
+import io.quorate.redis.internal.RespReply;
+import io.quorate.redis.internal.RespWriter;
 import io.quorate.ring.NodeDescriptor;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisInfo;
-import io.quorate.redis.RespWriter;
+import io.quorate.redis.internal.RedisInfo;
+import io.quorate.redis.internal.RespWriter;
 import io.quorate.transport.ReplicaRequest;
 import org.jspecify.annotations.Nullable;
 

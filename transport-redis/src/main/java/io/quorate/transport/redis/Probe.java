@@ -1,8 +1,8 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisCall;
-import io.quorate.redis.RedisFailure;
-import io.quorate.redis.RespReply;
+import io.quorate.redis.internal.RedisCall;
+import io.quorate.redis.internal.RedisFailure;
+import io.quorate.redis.internal.RespReply;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;

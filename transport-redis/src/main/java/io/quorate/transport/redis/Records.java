@@ -1,6 +1,6 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RespWriter;
+import io.quorate.redis.internal.RespWriter;
 import io.quorate.transport.ReplicaReply;
 import java.nio.ByteBuffer;
 

@@ -1,6 +1,6 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisInfo;
+import io.quorate.redis.internal.RedisInfo;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.NodeSpace;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.quorate.transport.redis;
 
 import io.quorate.internal.files.Secrets;
-import io.quorate.redis.RedisServer;
-import io.quorate.redis.RedisThreads;
-import io.quorate.redis.RedisTls;
+import io.quorate.redis.internal.RedisServer;
+import io.quorate.redis.internal.RedisThreads;
+import io.quorate.redis.internal.RedisTls;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.DialTimeout;
 import io.quorate.transport.Encryption;

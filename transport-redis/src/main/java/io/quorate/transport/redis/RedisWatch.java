@@ -1,7 +1,7 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisInfo;
-import io.quorate.redis.RedisPressure;
+import io.quorate.redis.internal.RedisInfo;
+import io.quorate.redis.internal.RedisPressure;
 import io.quorate.ring.NodeDescriptor;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RespWriter;
+import io.quorate.redis.internal.RespWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisInfo;
-import io.quorate.redis.RespReply;
-import io.quorate.redis.RespWriter;
+import io.quorate.redis.internal.RedisInfo;
+import io.quorate.redis.internal.RespReply;
+import io.quorate.redis.internal.RespWriter;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.transport.redis.MarkerCommands.Step;

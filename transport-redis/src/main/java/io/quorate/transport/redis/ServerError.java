@@ -1,6 +1,6 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RespReply;
+import io.quorate.redis.internal.RespReply;
 import io.quorate.transport.ReplicaListener;
 
 /** What an error of a server means for a request. */

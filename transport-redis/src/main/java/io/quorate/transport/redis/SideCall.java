@@ -1,10 +1,10 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisCall;
-import io.quorate.redis.RedisConnection;
-import io.quorate.redis.RedisFailure;
-import io.quorate.redis.RespReply;
-import io.quorate.redis.RespWriter;
+import io.quorate.redis.internal.RedisCall;
+import io.quorate.redis.internal.RedisConnection;
+import io.quorate.redis.internal.RedisFailure;
+import io.quorate.redis.internal.RespReply;
+import io.quorate.redis.internal.RespWriter;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

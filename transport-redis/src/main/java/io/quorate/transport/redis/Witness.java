@@ -1,8 +1,8 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisConnection;
-import io.quorate.redis.RedisInfo;
-import io.quorate.redis.RespWriter;
+import io.quorate.redis.internal.RedisConnection;
+import io.quorate.redis.internal.RedisInfo;
+import io.quorate.redis.internal.RespWriter;
 import io.quorate.transport.redis.MarkerCommands.Step;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

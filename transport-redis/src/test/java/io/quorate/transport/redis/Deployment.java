@@ -8,7 +8,7 @@ import io.quorate.GetResult;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.error.QuorateException;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.internal.Poll;

@@ -1,6 +1,6 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingFingerprint;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.redis.RedisInfo;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.RedisInfo;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.CallEnd;

@@ -10,7 +10,7 @@ import io.quorate.internal.files.ShellWord;
 import io.quorate.node.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
-import io.quorate.ringsource.RingSource;
+import io.quorate.ringsource.internal.RingSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.quorate.cli.support.internal.program.FileErrors;
 import io.quorate.node.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
-import io.quorate.ringsource.RingSource;
+import io.quorate.ringsource.internal.RingSource;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -16,7 +16,7 @@ import io.quorate.node.HistoryRecord;
 import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
-import io.quorate.ringsource.RingSource;
+import io.quorate.ringsource.internal.RingSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

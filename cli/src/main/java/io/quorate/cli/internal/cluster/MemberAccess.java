@@ -4,7 +4,7 @@ import io.quorate.cli.internal.members.MemberFinder;
 import io.quorate.cli.support.internal.option.ServerList;
 import io.quorate.cli.support.internal.option.TlsOptions;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.ringsource.RingSource;
+import io.quorate.ringsource.internal.RingSource;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

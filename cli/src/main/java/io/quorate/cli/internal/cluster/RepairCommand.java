@@ -8,7 +8,7 @@ import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.node.RepairScope;
 import io.quorate.node.RepairState;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.ringsource.RingSource;
+import io.quorate.ringsource.internal.RingSource;
 import io.quorate.server.grpc.internal.calls.RepairCalls;
 import java.io.IOException;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.quorate.node.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
-import io.quorate.ringsource.RingSource;
+import io.quorate.ringsource.internal.RingSource;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.quorate.cli.internal.cluster;
 import io.quorate.node.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
-import io.quorate.ringsource.RingSource;
+import io.quorate.ringsource.internal.RingSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.quorate.node.ClusterHistory;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
-import io.quorate.ringsource.RingSource;
+import io.quorate.ringsource.internal.RingSource;
 import io.quorate.server.grpc.internal.calls.RestoreCalls;
 import io.quorate.transport.grpc.GrpcTransport;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.FileErrors;
 import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.ring.RingState;
-import io.quorate.ringsource.RingSource;
+import io.quorate.ringsource.internal.RingSource;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import io.quorate.node.MemberChange;
 import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
-import io.quorate.ringsource.RingSource;
+import io.quorate.ringsource.internal.RingSource;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayDeque;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.cli.Cli;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.testkit.internal.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.quorate.cli.Program;
 import io.quorate.cli.Quorate;
 import io.quorate.cli.TestNodes;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.rocksdb.RocksEngines;
+import io.quorate.rocksdb.internal.RocksEngines;
 import io.quorate.testkit.FakeEnv;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;

@@ -1,7 +1,7 @@
 package io.quorate.system.cluster;
 
 import io.quorate.QuorateClient;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.SeededRandom;

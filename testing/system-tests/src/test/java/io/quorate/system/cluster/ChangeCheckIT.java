@@ -9,7 +9,7 @@ import io.quorate.QuorateClient;
 import io.quorate.cli.Cli;
 import io.quorate.cli.PortForward;
 import io.quorate.cli.Program;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.Ports;

@@ -7,7 +7,7 @@ import io.quorate.metrics.ClientListener;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.grpc.GrpcNodeServer;

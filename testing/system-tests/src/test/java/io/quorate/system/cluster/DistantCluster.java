@@ -6,7 +6,7 @@ import io.quorate.cli.Program;
 import io.quorate.node.RecordImport;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeServer;
 import io.quorate.testkit.internal.Ports;

@@ -15,7 +15,7 @@ import io.quorate.cli.Program;
 import io.quorate.cli.support.internal.option.NodeStatuses;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.node.SyncOptions;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeServers;
 import io.quorate.system.NumberedKeys;

@@ -7,7 +7,7 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Gauges;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.system.NodeProcesses;

@@ -9,7 +9,7 @@ import io.quorate.cli.Cli;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.quorate.cli.Cli;
 import io.quorate.cli.Program;
 import io.quorate.cli.support.internal.option.NodeStatuses;
 import io.quorate.error.QuorateException;
-import io.quorate.ringsource.FileRingSource;
+import io.quorate.ringsource.internal.FileRingSource;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.Ports;

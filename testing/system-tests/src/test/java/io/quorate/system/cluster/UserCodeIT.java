@@ -13,7 +13,7 @@ import io.quorate.QuorateClientBuilder;
 import io.quorate.cli.Cli;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.OperationKind;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.direct.DirectTransport;

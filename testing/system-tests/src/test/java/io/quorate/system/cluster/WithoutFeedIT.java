@@ -15,7 +15,7 @@ import io.quorate.cli.TestNodes;
 import io.quorate.near.NearCache;
 import io.quorate.near.NearCacheBuilder;
 import io.quorate.near.NearView;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;

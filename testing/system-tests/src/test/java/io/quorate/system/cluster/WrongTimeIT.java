@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.QuorateClient;
 import io.quorate.cli.Cli;
 import io.quorate.cli.Program;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.internal.Poll;

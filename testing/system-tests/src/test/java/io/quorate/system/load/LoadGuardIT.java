@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cli.Cli;
-import io.quorate.redis.RedisInfo;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.RedisInfo;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cli.Cli;
-import io.quorate.redis.RedisInfo;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.RedisInfo;
+import io.quorate.redis.internal.TestRedis;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;

@@ -140,7 +140,7 @@ class DashboardTest {
     @Test
     void shouldShowItsLatencyWhenNodesCountAKindOfRequest() throws IOException {
         final String source =
-                Files.readString(Project.file("server/node-metrics/src/main/java/io/quorate/monitor/NodeMeters.java"));
+                Files.readString(Project.file("server/node-metrics/src/main/java/io/quorate/monitor/internal/NodeMeters.java"));
         final List<String> kinds = firstGroups(
                 "\"(\\w+)\"", firstGroups("KINDS = \\{([^}]+)", source).get(0));
         final String shown =

@@ -12,7 +12,7 @@ import io.quorate.QuorateClient;
 import io.quorate.cli.TestNodes;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.node.SyncOptions;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeServer;
 import io.quorate.server.NodeServerBuilder;

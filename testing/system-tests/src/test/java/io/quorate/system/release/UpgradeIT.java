@@ -12,7 +12,7 @@ import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.error.QuorateException;
 import io.quorate.error.UnsupportedException;
 import io.quorate.quorum.Consistency;
-import io.quorate.redis.TestRedis;
+import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.AtomicNames;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;

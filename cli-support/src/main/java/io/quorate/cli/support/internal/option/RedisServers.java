@@ -3,7 +3,7 @@ package io.quorate.cli.support.internal.option;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.engine.Replication;
-import io.quorate.redis.RedisServer;
+import io.quorate.redis.internal.RedisServer;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.NodeSpace;

@@ -10,7 +10,7 @@ import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.load.internal.plugin.MemoryPlugin;
 import io.quorate.load.internal.plugin.PluginName;
 import io.quorate.load.internal.plugin.Plugins;
-import io.quorate.ringsource.RingSources;
+import io.quorate.ringsource.internal.RingSources;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,5 +1,0 @@
-/** How sessions and caches turn objects into bytes. */
-@NullMarked
-package io.quorate.serializer;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The load target for Redis and Valkey. */
-@NullMarked
-package io.quorate.target.redis;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The members of a cluster, kept in etcd. */
-@NullMarked
-package io.quorate.ringsource.etcd;
-
-import org.jspecify.annotations.NullMarked;

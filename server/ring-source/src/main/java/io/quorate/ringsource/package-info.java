@@ -1,5 +1,0 @@
-/** Where the members of a cluster are kept, and how nodes follow them. */
-@NullMarked
-package io.quorate.ringsource;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,55 @@
+package io.quorate.rocksdb.internal;
+
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link Committer}'s use of the {@link RecordCache}, for the stores of a batch.
+ *
+ * <p><b>Threads.</b> The committer's. <b>Allocation.</b> None.
+ */
+final class BatchCache {
+    private final RecordCache cache;
+    private final byte[] key = new byte[RecordCache.MAX_ENTRY_BYTES];
+    private final byte[] copy = new byte[RecordCache.MAX_ENTRY_BYTES];
+    private final ByteBuffer copyView = ByteBuffer.wrap(copy);
+    private final StoredRecord found = new StoredRecord();
+    private final StoredRecord written = new StoredRecord();
+
+    BatchCache(final RecordCache cache) {
+        this.cache = cache;
+    }
+
+    void prefetch(final StoreBatch batch) {
+        for (int store = 0; store < batch.count(); store++) {
+            cache.prefetch(batch.cacheHash(store));
+        }
+    }
+
+    /** Returns null if the cache does not have the key of the store. The result is valid until the next call. */
+    @Nullable
+    StoredRecord find(final StoreBatch batch, final int store) {
+        final int length = batch.tryCopyKey(store, key)
+                ? cache.copy(batch.cacheHash(store), key, batch.keyLength(store), copy)
+                : -1;
+        return length < 0 ? null : found.pointTo(copyView, 0, length);
+    }
+
+    void beginWrites(final StoreBatch batch, final ChangedKeys changed) {
+        for (int i = 0; i < changed.count(); i++) {
+            cache.beginWrite(batch.cacheHash(changed.lastStoreOf(i)));
+        }
+    }
+
+    /** A dropped key gets no entry, since a purge would fill the cache with keys that nobody reads. */
+    void endWrites(final StoreBatch batch, final ChangedKeys changed, final boolean isWritten) {
+        for (int i = 0; i < changed.count(); i++) {
+            final int store = changed.lastStoreOf(i);
+            if (isWritten && batch.record(store, written).isThere() && batch.tryCopyKey(store, key)) {
+                cache.endWrite(batch.cacheHash(store), key, batch.keyLength(store), written);
+            } else {
+                cache.endWriteWithoutRecord(batch.cacheHash(store));
+            }
+        }
+    }
+}

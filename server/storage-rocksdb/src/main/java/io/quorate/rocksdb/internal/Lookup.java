@@ -1,0 +1,122 @@
+package io.quorate.rocksdb.internal;
+
+import java.nio.ByteBuffer;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.KeyMayExist.KeyMayExistEnum;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+
+/**
+ * Reads single keys through reused direct buffers. Larger records come through the heap, since only a garbage collection frees a direct
+ * buffer, and their number does not cause one. Not thread-safe.
+ */
+final class Lookup {
+    /** A miss without a probe costs about as much as so many probes. */
+    private static final int PROBES_AFTER_MISS = 16;
+
+    private final StoredRecord record = new StoredRecord();
+    private final IntFunction<ByteBuffer> allocator;
+    private final int maxDirectBytes;
+    private ByteBuffer place;
+    private ByteBuffer found;
+    private int probesLeft;
+
+    /**
+     * Creates one that aims at nothing.
+     *
+     * @param allocator allocates direct buffers
+     * @param maxDirectBytes the largest record for which its buffer grows
+     */
+    Lookup(final IntFunction<ByteBuffer> allocator, final int maxDirectBytes) {
+        this.maxDirectBytes = maxDirectBytes;
+        this.allocator = allocator;
+        this.place = allocator.apply(1 << 9);
+        this.found = allocator.apply(1 << 12);
+    }
+
+    /** Sets the key to read. */
+    Lookup aimAt(final long token, final byte[] key, final int length) {
+        placeBuffer(Long.BYTES + length).putLong(token).put(key, 0, length);
+        return this;
+    }
+
+    /** Sets the place (token and key) to read, without moving the position of {@code bytes}. */
+    Lookup aimAt(final ByteBuffer bytes, final int at, final int length) {
+        placeBuffer(length).put(0, bytes, at, length);
+        return this;
+    }
+
+    /**
+     * Reads and checks what the database holds.
+     *
+     * @return the record, valid until the next call
+     */
+    StoredRecord read(final RocksDB db, final ReadOptions options) throws RocksDBException, DamagedRecordException {
+        int size = get(db, options);
+        while (size > found.capacity()) {
+            if (size > maxDirectBytes) {
+                return readIntoHeap(db, options);
+            }
+            // At least twice the size, so that all buffers which it has outgrown take less than the present one.
+            found = allocator.apply((int) Math.min(maxDirectBytes, Math.max(size, 2L * found.capacity())));
+            size = get(db, options);
+        }
+        return size == RocksDB.NOT_FOUND ? record.pointNowhere() : record.check(place.position(0), found);
+    }
+
+    private StoredRecord readIntoHeap(final RocksDB db, final ReadOptions options)
+            throws RocksDBException, DamagedRecordException {
+        final byte[] bytes = db.get(options, place());
+        // A record of its own, or this lookup would keep the bytes for as long as it waits in a pool.
+        return bytes == null
+                ? record.pointNowhere()
+                : new StoredRecord().check(place.position(0), ByteBuffer.wrap(bytes));
+    }
+
+    /**
+     * Like {@link #read}, but null if that would need the disk. RocksDB reports such a miss by an exception, which costs
+     * more than the read of a block. So while misses are common, a probe comes first. A probe allocates, and takes
+     * damage for absence, so it only tells which reads not to try.
+     */
+    @Nullable
+    StoredRecord readCached(final RocksDB db, final ReadOptions cached)
+            throws RocksDBException, DamagedRecordException {
+        try {
+            if (probesLeft == 0 || mayBeCached(db, cached)) {
+                return read(db, cached);
+            }
+        } catch (final RocksDBException e) {
+            if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
+                throw e;
+            }
+        }
+        probesLeft = PROBES_AFTER_MISS;
+        return null;
+    }
+
+    private boolean mayBeCached(final RocksDB db, final ReadOptions cached) {
+        probesLeft--;
+        return db.keyMayExist(cached, place.position(0), found.clear()).exists != KeyMayExistEnum.kExistsWithoutValue;
+    }
+
+    /** {@return the place aimed at, as a copy} */
+    private byte[] place() {
+        final byte[] copy = new byte[place.limit()];
+        place.get(0, copy);
+        return copy;
+    }
+
+    private int get(final RocksDB db, final ReadOptions options) throws RocksDBException {
+        return db.get(options, place.position(0), found.clear());
+    }
+
+    private ByteBuffer placeBuffer(final int length) {
+        if (place.capacity() < length) {
+            place = allocator.apply(length);
+        }
+        return place.clear().limit(length);
+    }
+}

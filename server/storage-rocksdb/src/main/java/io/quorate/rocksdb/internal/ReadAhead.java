@@ -1,0 +1,88 @@
+package io.quorate.rocksdb.internal;
+
+import io.quorate.time.Env;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+
+/**
+ * Lets the lookups of a batch's cold keys overlap. The {@link Committer} reads what each key holds, one by one. Once it
+ * has waited for the disk a few times, other threads read the rest of the batch, only to bring its blocks into the
+ * cache. Nothing depends on what they find.
+ *
+ * <p><b>Threads.</b> The committer's. <b>Allocation.</b> None while the keys are cached.
+ */
+final class ReadAhead {
+    /** Half of the disk's readers, so that gets keep theirs. */
+    static final int THREADS = 8;
+
+    /** More than a lookup in the operating system's cache takes, where other threads would only compete for processors. */
+    private static final long SLOW_NS = 60_000;
+
+    private static final int SLOW_LOOKUPS = 3;
+
+    /** At least one in so many lookups must be slow. Fewer are rather the scheduler's doing. */
+    private static final int SLOW_SHARE = 4;
+
+    private final Env env;
+    private final Executor readers;
+    private final Consumer<byte[]> read;
+
+    /** Each batch has its own, so that the readers of one end with it. */
+    private Queue<byte[]> places = new ConcurrentLinkedQueue<>();
+
+    private boolean hasBegun;
+    private int lookups;
+    private int slowLookups;
+    private long beganNs;
+
+    ReadAhead(final Env env, final Executor readers, final Consumer<byte[]> read) {
+        this.env = env;
+        this.readers = readers;
+        this.read = read;
+    }
+
+    void beginLookup() {
+        beganNs = env.nowNs();
+    }
+
+    void endLookup(final StoreBatch batch, final int store) {
+        lookups++;
+        slowLookups += env.nowNs() - beganNs > SLOW_NS ? 1 : 0;
+        if (!hasBegun && slowLookups >= SLOW_LOOKUPS && slowLookups * SLOW_SHARE >= lookups) {
+            hasBegun = true;
+            places = new ConcurrentLinkedQueue<>();
+            // From the end, so that they do not read the very block that the committer waits for.
+            for (int later = batch.count() - 1; later > store + 1; later--) {
+                places.add(batch.copyOfPlace(later));
+            }
+            startReaders(Math.min(THREADS, batch.count() - store - 2));
+        }
+    }
+
+    private void startReaders(final int count) {
+        final Queue<byte[]> own = places;
+        try {
+            for (int i = 0; i < count; i++) {
+                readers.execute(() -> {
+                    for (byte[] place = own.poll(); place != null; place = own.poll()) {
+                        read.accept(place);
+                    }
+                });
+            }
+        } catch (final RejectedExecutionException busy) {
+            places.clear();
+        }
+    }
+
+    void endBatch() {
+        if (hasBegun) {
+            places.clear();
+        }
+        hasBegun = false;
+        lookups = 0;
+        slowLookups = 0;
+    }
+}

@@ -1,0 +1,519 @@
+package io.quorate.rocksdb.internal;
+
+import io.quorate.node.DiskOptions;
+import io.quorate.node.HashTree;
+import io.quorate.node.NodeReply;
+import io.quorate.node.StorageEngine;
+import io.quorate.node.StorageEngine.Visitor;
+import io.quorate.node.StoreFacts;
+import io.quorate.node.SyncMode;
+import io.quorate.ring.KeyHash;
+import io.quorate.ring.StoreCondition;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaRequest;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps keys in a RocksDB. Reads what is in memory on the calling thread, and the rest on threads of its own; {@link Committer} does all stores.
+ */
+final class RocksEngine implements StorageEngine {
+    private static final Logger LOG = LoggerFactory.getLogger(RocksEngine.class);
+
+    private static final int DISK_READERS = 2 * ReadAhead.THREADS;
+    private static final int DISK_READS_WAITING = 1 << 12;
+    private static final long READER_IDLE_S = 10;
+    private static final long CLOSE_TIMEOUT_MS = 30_000;
+    private static final long COPY_REQUESTS_MS = 250;
+    private static final long WATCH_MS = 250;
+    private static final long FILES_MS = 2_000;
+    private static final int KEEPERS = 3;
+
+    private final StoreFolder folder;
+    private final Database database;
+    private final KeyHash ringHash;
+    private final Committer committer;
+    private final Thread committing;
+    private final Users users;
+    private final LookupPool lookups;
+    private final RecordCache cache;
+    private final Damages damages;
+    private final FolderWatch watch;
+    private final ThreadPoolExecutor diskReaders;
+    private final ScheduledExecutorService keeper;
+    private final DiskWatch stalls = new DiskWatch();
+    private final ScheduledExecutorService stallTimer =
+            Executors.newSingleThreadScheduledExecutor(threads("quorate-stall-watch"));
+    private final TreeBuilder treeBuilder;
+    private final Compactor compactor;
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final DiskSpace space;
+    private final CompactionGuard guard;
+
+    /** Takes over an accepted folder and its open database, and closes both in the end. */
+    @SuppressWarnings("FutureReturnValueIgnored") // repeated tasks report their failures themselves
+    RocksEngine(
+            final StoreFolder folder,
+            final Database database,
+            final StoreSummary summary,
+            final KeyHash ringHash,
+            final DiskOptions options,
+            final Env env,
+            final IntFunction<ByteBuffer> allocator,
+            final LongSupplier freeBytes)
+            throws IOException {
+        this.folder = folder;
+        this.database = database;
+        this.ringHash = ringHash;
+        this.space = new DiskSpace(folder.path(), database, freeBytes, options.memoryBytes());
+        this.guard = new CompactionGuard(database, space);
+        guard.adjust();
+        this.users = new Users(this::closeNatives);
+        this.damages = new Damages(database, folder.damageMark());
+        this.watch = new FolderWatch(folder.path(), folder.database());
+        folder.identity().guardBy(watch, stalls.facts);
+        this.diskReaders = new ThreadPoolExecutor(
+                DISK_READERS,
+                DISK_READERS,
+                READER_IDLE_S,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(DISK_READS_WAITING),
+                threads("quorate-disk-read"));
+        diskReaders.allowCoreThreadTimeOut(true);
+        this.cache = new RecordCache(CacheSize.of(options.memoryBytes()));
+        this.committer = new Committer(
+                database,
+                new LogPadding(folder.database(), watch, allocator),
+                options.sync(),
+                options.memoryBytes() / 8,
+                space,
+                summary,
+                damages,
+                watch,
+                stalls,
+                folder.damageMark(),
+                folder.identity(),
+                options.onFailure(),
+                new ReadAhead(env, diskReaders, this::loadIntoCache),
+                cache,
+                allocator);
+        this.lookups = new LookupPool(allocator);
+        this.committing = threads("quorate-commit").newThread(this::commit);
+        // Several threads, so that neither a long backup nor a change of options delays the periodic sync.
+        this.keeper = Executors.newScheduledThreadPool(KEEPERS, threads("quorate-store"));
+        this.compactor = new Compactor(database, space, guard, committer.dead(), this::mayCompact, env);
+        this.treeBuilder = new TreeBuilder(database, committer.tree().adder(ringHash), damages);
+        users.enter();
+        threads("quorate-upkeep").newThread(() -> keepUp(env)).start();
+        users.enter();
+        committing.start();
+        if (!options.sync().equals(SyncMode.ALWAYS) && !options.sync().equals(SyncMode.NONE)) {
+            final long everyNs = options.sync().intervalNs();
+            keeper.scheduleWithFixedDelay(this::syncNow, everyNs, everyNs, TimeUnit.NANOSECONDS);
+        }
+        stallTimer.scheduleWithFixedDelay(stalls::tick, DiskWatch.TICK_MS, DiskWatch.TICK_MS, TimeUnit.MILLISECONDS);
+        keeper.scheduleWithFixedDelay(this::lookAfterFolder, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
+        keeper.scheduleWithFixedDelay(this::lookAfterFiles, FILES_MS, FILES_MS, TimeUnit.MILLISECONDS);
+        keeper.scheduleWithFixedDelay(
+                () -> copyAsRequested(env), COPY_REQUESTS_MS, COPY_REQUESTS_MS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public long incarnationHigh() {
+        return folder.identity().store().getMostSignificantBits();
+    }
+
+    @Override
+    public long incarnationLow() {
+        return folder.identity().store().getLeastSignificantBits();
+    }
+
+    @Override
+    public boolean mayHaveAtomicKeys() {
+        return folder.identity().allowsAtomicRecords();
+    }
+
+    @Override
+    public StoreFacts facts() {
+        return folder.identity();
+    }
+
+    @Override
+    public boolean syncsInOrder() {
+        return true;
+    }
+
+    @Override
+    public void read(final ReplicaRequest request, final NodeReply reply) {
+        if (committer.isFailed() || users.isShut()) {
+            refuseAsClosed(reply);
+            return;
+        }
+        final int length = request.keyLength();
+        final byte[] key = reply.keyScratch(length);
+        request.bytes().get(request.keyOffset(), key, 0, length);
+        final long token = ringHash.hash(key, 0, length);
+        final boolean wantValue = request.kind() == ReplicaRequest.READ;
+        final long stamp = cache.show(RecordCache.hashOf(token, key, length), key, length, reply, wantValue);
+        if (stamp == RecordCache.HIT) {
+            reply.complete();
+        } else {
+            readFromBlocks(token, key, length, stamp, wantValue, reply);
+        }
+    }
+
+    /** Reads what RocksDB has in memory, and leaves the rest to the disk's readers. */
+    private void readFromBlocks(
+            final long token,
+            final byte[] key,
+            final int length,
+            final long stamp,
+            final boolean wantValue,
+            final NodeReply reply) {
+        if (!users.enter()) {
+            refuseAsClosed(reply);
+            return;
+        }
+        Exception problem = null;
+        boolean needsDisk = false;
+        try {
+            final Lookup lookup = lookups.take();
+            try {
+                final StoredRecord found =
+                        lookup.aimAt(token, key, length).readCached(database.db(), database.cached());
+                if (found == null) {
+                    needsDisk = true;
+                } else {
+                    cache.fill(RecordCache.hashOf(token, key, length), stamp, key, length, found);
+                    found.showIn(reply, wantValue);
+                }
+            } catch (final RocksDBException | DamagedRecordException e) {
+                problem = e;
+            }
+            lookups.giveBack(lookup);
+        } finally {
+            users.leave();
+        }
+        if (needsDisk) {
+            readFromDisk(token, Arrays.copyOf(key, length), stamp, wantValue, reply);
+        } else {
+            answer(reply, problem);
+        }
+    }
+
+    /**
+     * A get does not fill the cache, so keys that are read once push no others out. The next read of the key finds its block in memory, and does.
+     * The read of a version fills it, since the committer usually needs that record next.
+     */
+    private void readFromDisk(
+            final long token, final byte[] key, final long stamp, final boolean wantValue, final NodeReply reply) {
+        try {
+            diskReaders.execute(() -> readNow(token, key, stamp, wantValue, reply));
+        } catch (final RejectedExecutionException e) {
+            reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, "too many reads wait for the disk");
+        }
+    }
+
+    private static void refuseAsClosed(final NodeReply reply) {
+        reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, "the store is closed");
+    }
+
+    private void readNow(
+            final long token, final byte[] key, final long stamp, final boolean wantValue, final NodeReply reply) {
+        if (!users.enter()) {
+            refuseAsClosed(reply);
+            return;
+        }
+        Exception problem = null;
+        stalls.reads.begin();
+        try {
+            final Lookup lookup = lookups.take();
+            final StoredRecord found = lookup.aimAt(token, key, key.length).read(database.db(), database.everywhere());
+            if (!wantValue) {
+                cache.fill(RecordCache.hashOf(token, key, key.length), stamp, key, key.length, found);
+            }
+            found.showIn(reply, wantValue);
+            lookups.giveBack(lookup);
+        } catch (final RocksDBException | DamagedRecordException e) {
+            problem = e;
+        } catch (final Throwable e) {
+            // Out of memory, for example. The request must still get an answer.
+            LOG.error("a read from the disk failed", e);
+            reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, "the read failed: " + e);
+            return;
+        } finally {
+            stalls.reads.end();
+            users.leave();
+        }
+        answer(reply, problem);
+    }
+
+    private void loadIntoCache(final byte[] place) {
+        if (users.enter()) {
+            try {
+                database.db().get(database.everywhere(), place, new byte[0]);
+            } catch (final RocksDBException e) {
+                LOG.debug("a key cannot be read ahead; its write reports that", e);
+            } finally {
+                users.leave();
+            }
+        }
+    }
+
+    private void answer(final NodeReply reply, final @Nullable Exception problem) {
+        if (problem == null) {
+            reply.complete();
+        } else {
+            reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_NODE_FAULT, damages.tell(problem));
+        }
+    }
+
+    @Override
+    public void store(final ReplicaRequest request, final NodeReply reply) {
+        final int length = request.keyLength();
+        final byte[] key = reply.keyScratch(length);
+        request.bytes().get(request.keyOffset(), key, 0, length);
+        committer.submit(ringHash.hash(key, 0, length), key, request, reply);
+    }
+
+    @Override
+    public void beginFrame() {
+        committer.beginFrame();
+    }
+
+    @Override
+    public void endFrame() {
+        committer.endFrame();
+    }
+
+    @Override
+    public byte @Nullable [] scan(
+            final byte[] start,
+            final byte[] end,
+            final int limitCount,
+            final boolean wantValues,
+            final Visitor visitor) {
+        if (limitCount < 1) {
+            throw new IllegalArgumentException("limitCount=" + limitCount + " must be 1 or more");
+        }
+        if (!users.enter()) {
+            throw new IllegalStateException("the store is closed");
+        }
+        try {
+            return RangeScan.run(database, null, start, end, limitCount, wantValues, visitor);
+        } catch (final IllegalStateException e) {
+            damages.note(e.getCause());
+            throw e;
+        } finally {
+            users.leave();
+        }
+    }
+
+    @Override
+    public @Nullable HashTree hashTree() {
+        return treeBuilder.isDone() ? committer.tree() : null;
+    }
+
+    @Override
+    public long entryCount() {
+        return committer.keyCount();
+    }
+
+    /** {@return the size of the data's files and of what is not in them yet, in bytes} */
+    @Override
+    public long usedBytes() {
+        return space.usedBytes();
+    }
+
+    @Override
+    public long allowedBytes() {
+        return space.allowedBytes();
+    }
+
+    /** A store that has failed, or takes no more writes, counts as stalled. A node inside an application keeps running with it. */
+    @Override
+    public StoreCondition condition() {
+        final String failure = committer.failure();
+        final String refusal = failure != null ? "it has stopped, because " + failure : space.blockage();
+        return new StoreCondition(refusal != null ? refusal : stalls.stall(), damages.damage());
+    }
+
+    @Override
+    public long tombstoneCount() {
+        return committer.dead().tombstoneCount();
+    }
+
+    /** {@return how many batches were written; in the mode that always syncs, the number of syncs} */
+    long commitCount() {
+        return committer.commitCount();
+    }
+
+    @Override
+    public void close() {
+        closing.countDown();
+        if (users.enter()) {
+            compactor.cancel();
+            users.leave();
+        }
+        committer.finish();
+        keeper.shutdown();
+        stallTimer.shutdown();
+        diskReaders.shutdown();
+        users.shut();
+        if (Thread.currentThread() == committing) {
+            // Called back from a store: the thread closes the rest when it has returned.
+            return;
+        }
+        try {
+            if (!users.awaitClosed(CLOSE_TIMEOUT_MS)) {
+                LOG.warn("{} is still in use {} ms after it was closed", folder.path(), CLOSE_TIMEOUT_MS);
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** In this order, since the snapshot for the tree keeps dropped keys on disk. */
+    private void keepUp(final Env env) {
+        try {
+            compactor.surveyFiles();
+            treeBuilder.run(env, compactor::isUrgent, closing);
+            if (treeBuilder.isDone()) {
+                committer.dead().addTombstonesAtStart(treeBuilder.tombstoneCount());
+                compactor.run(treeBuilder.liveBytes(), closing);
+            }
+        } catch (final InterruptedException e) {
+            LOG.warn("the upkeep of a store is not to be interrupted: close the engine instead", e);
+        } finally {
+            users.leave();
+        }
+    }
+
+    private boolean mayCompact() {
+        return closing.getCount() > 0 && !committer.isFailed() && !damages.hasDamagedBlock() && watch.glance() == null;
+    }
+
+    private void commit() {
+        try {
+            committer.run();
+        } finally {
+            users.leave();
+        }
+    }
+
+    /** Called once, when nobody uses the database any more. */
+    private void closeNatives() {
+        stopIfFolderIsLost();
+        committer.syncNow();
+        if (committer.isFailed()) {
+            // Leave its files as they are: closing the database would write and sync again. So it stays open, and the
+            // folder locked, until this process ends.
+            return;
+        }
+        try {
+            damages.contain();
+            folder.identity().noteProgress(database.closeCleanly(), true);
+        } catch (final RocksDBException e) {
+            LOG.error("the last stores could not be moved to the sorted files; they are in the log", e);
+        } catch (final IOException e) {
+            LOG.warn("the clean stop could not be noted, so the next start needs the log", e);
+        } finally {
+            folder.close();
+        }
+    }
+
+    /** Syncs what was acknowledged before. A sync may begin while the store closes, or later. */
+    void syncNow() {
+        if (users.enter()) {
+            try {
+                committer.syncNow();
+            } finally {
+                users.leave();
+            }
+        }
+    }
+
+    private void lookAfterFolder() {
+        if (users.enter()) {
+            try {
+                if (!stopIfFolderIsLost()) {
+                    damages.contain();
+                    if (!committer.isFailed()) {
+                        guard.adjust();
+                    }
+                }
+            } catch (final Throwable e) {
+                // An uncaught exception would cancel this periodic task.
+                LOG.warn("the directory of the store cannot be looked at", e);
+            } finally {
+                users.leave();
+            }
+        }
+    }
+
+    private void lookAfterFiles() {
+        if (!committer.isFailed() && users.enter()) {
+            try {
+                damages.noteLostFile(FileWatch.lossIn(folder.database(), database.db()));
+            } catch (final Throwable e) {
+                // Too many open files, for example, say nothing of the store. An uncaught exception would cancel this
+                // periodic task.
+                LOG.debug("the files of the store cannot be looked at", e);
+            } finally {
+                users.leave();
+            }
+        }
+    }
+
+    /** Returns whether it is lost. */
+    private boolean stopIfFolderIsLost() {
+        final String lost = watch.problem();
+        if (lost == null) {
+            return false;
+        }
+        committer.stop(lost);
+        try {
+            database.leaveFilesAlone();
+        } catch (final RocksDBException e) {
+            LOG.warn("RocksDB may keep writing to {}", folder.path(), e);
+        }
+        return true;
+    }
+
+    private void copyAsRequested(final Env env) {
+        if (!committer.isFailed() && users.enter()) {
+            try {
+                BackupRequests.serve(folder.path(), target -> StoreBackup.ofOpen(folder, database, target, env));
+            } catch (final Throwable e) {
+                // An uncaught exception would cancel this periodic task, and no later request would be served.
+                LOG.warn("requests for backups cannot be served", e);
+            } finally {
+                users.leave();
+            }
+        }
+    }
+
+    private static ThreadFactory threads(final String name) {
+        return task -> {
+            final Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+}

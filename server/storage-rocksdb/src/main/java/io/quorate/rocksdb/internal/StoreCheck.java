@@ -1,0 +1,64 @@
+package io.quorate.rocksdb.internal;
+
+import io.quorate.node.DiskOptions;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.function.Consumer;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/** Reads everything in a store and tells what is damaged. One thread. */
+final class StoreCheck {
+    private final StoreFolder folder;
+    private final Consumer<String> problems;
+    private boolean isDamaged;
+    private long keys;
+
+    StoreCheck(final StoreFolder folder, final Consumer<String> problems) {
+        this.folder = folder;
+        this.problems = problem -> {
+            isDamaged = true;
+            problems.accept(problem);
+        };
+    }
+
+    /** {@return the number of keys that are whole} */
+    long run() throws IOException {
+        try (StoreProof proof = folder.prove(DiskOptions.DEFAULT_MEMORY_BYTES)) {
+            proof.losses().forEach(problems);
+            // File by file, since a scan ends at the first damaged one.
+            proof.verifyTables(true).forEach(problems);
+            final String unreadSummary = proof.unreadSummary();
+            final Database database = proof.database();
+            if (unreadSummary != null) {
+                problems.accept(unreadSummary);
+            } else if (database != null) {
+                checkRecords(proof, database);
+            }
+            proof.requireNoFailedRead();
+        }
+        return keys;
+    }
+
+    private void checkRecords(final StoreProof proof, final Database database) throws IOException {
+        final StoredRecord record = new StoredRecord();
+        try (RocksIterator at = database.db().newIterator(database.uncached())) {
+            for (at.seek(new byte[Long.BYTES]); at.isValid(); at.next()) {
+                final byte[] place = at.key();
+                try {
+                    record.check(ByteBuffer.wrap(place), ByteBuffer.wrap(at.value()));
+                    keys++;
+                } catch (final DamagedRecordException e) {
+                    problems.accept("the record at " + HexFormat.of().formatHex(place) + " " + e.getMessage());
+                }
+            }
+            at.status();
+        } catch (final RocksDBException e) {
+            problems.accept("the keys behind the " + keys + " read cannot be read: " + proof.damageIn(e));
+        }
+        if (!isDamaged && keys != proof.keyCount()) {
+            problems.accept("there are " + keys + " keys, but " + proof.keyCount() + " were counted");
+        }
+    }
+}

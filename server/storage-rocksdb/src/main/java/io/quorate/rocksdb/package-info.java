@@ -1,5 +1,0 @@
-/** A storage engine on RocksDB, for nodes that keep their data. */
-@NullMarked
-package io.quorate.rocksdb;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** A small client for etcd. The generated messages are in {@code io.quorate.etcd.rpc}. */
+@NullMarked
+package io.quorate.etcd.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A small client for etcd. The generated messages are in {@code io.quorate.etcd.rpc}. */
-@NullMarked
-package io.quorate.etcd;
-
-import org.jspecify.annotations.NullMarked;

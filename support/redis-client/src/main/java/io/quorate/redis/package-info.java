@@ -1,5 +1,0 @@
-/** A connection to one Redis or Valkey server, for the modules of this project. Not an API for users. */
-@NullMarked
-package io.quorate.redis;
-
-import org.jspecify.annotations.NullMarked;
