@@ -31,43 +31,44 @@
     <url>${quorate.home}</url>
   </scm>
 
+  <!-- Main code depends only on modules above its own: see ModuleRulesTest. -->
   <modules>
     <module>packaging/bom</module>
     <module>proto</module>
     <module>support/user-files</module>
     <module>support/module-path</module>
     <module>client-core</module>
-    <module>load-targets/load-target-api</module>
     <module>support/redis-client</module>
-    <module>server/storage-node</module>
-    <module>testing/testkit</module>
-    <module>server/node-requests</module>
-    <module>server/ring-source</module>
-    <module>server/storage-rocksdb</module>
-    <module>transport-inprocess</module>
-    <module>transport-grpc</module>
-    <module>server/node-grpc</module>
+    <module>support/etcd-client</module>
+    <module>load-targets/load-target-api</module>
     <module>transport-direct</module>
+    <module>transport-grpc</module>
     <module>transport-redis</module>
+    <module>server/storage-node</module>
+    <module>server/node-requests</module>
+    <module>server/node-grpc</module>
+    <module>server/ring-source</module>
+    <module>server/ring-etcd</module>
+    <module>server/storage-rocksdb</module>
+    <module>server/node-metrics</module>
+    <module>server/node-server</module>
+    <module>transport-inprocess</module>
     <module>integrations/micrometer</module>
     <module>integrations/opentelemetry</module>
     <module>integrations/jackson</module>
     <module>integrations/near-cache</module>
-    <module>testing/junit</module>
     <module>integrations/shedlock</module>
     <module>integrations/spring-boot-starter</module>
     <module>integrations/spring-serializer</module>
     <module>integrations/spring-session</module>
     <module>integrations/spring-cache</module>
-    <module>server/node-metrics</module>
+    <module>integrations/ycsb</module>
+    <module>testing/testkit</module>
+    <module>testing/junit</module>
     <module>load-targets/load-target-redis</module>
-    <module>support/etcd-client</module>
-    <module>server/ring-etcd</module>
     <module>load-targets/load-target-etcd</module>
     <module>load-targets/load-target-hazelcast</module>
     <module>load-targets/load-target-cassandra</module>
-    <module>server/node-server</module>
-    <module>integrations/ycsb</module>
     <module>cli-support</module>
     <module>load-generator</module>
     <module>cli</module>
@@ -773,7 +774,7 @@
             <detectLinks>false</detectLinks>
             <!-- Otherwise it starts another Maven for each module that has no Javadoc yet. -->
             <detectOfflineLinks>false</detectOfflineLinks>
-            <excludePackageNames>io.quorate.call.internal,io.quorate.engine.internal,io.quorate.engine.internal.*,io.quorate.quorum.internal,io.quorate.quorum.internal.*,io.quorate.transport.internal,io.quorate.transport.internal.*,io.quorate.node.internal.*,io.quorate.transport.grpc.internal.*,io.quorate.url.internal,io.quorate.thread.internal,io.quorate.error.internal,io.quorate.transport.direct.internal,io.quorate.transport.direct.internal.*</excludePackageNames>
+            <excludePackageNames>*.internal,*.internal.*</excludePackageNames>
             <detectJavaApiLink>false</detectJavaApiLink>
             <sourcepath>${project.basedir}/src/main/java</sourcepath>
           </configuration>

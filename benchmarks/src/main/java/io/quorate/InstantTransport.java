@@ -5,7 +5,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
-import io.quorate.testkit.InstantConnection;
+import io.quorate.testkit.internal.InstantConnection;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;

@@ -5,7 +5,7 @@ import io.quorate.engine.internal.node.Correlation;
 import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingStateCodec;
-import io.quorate.testkit.InstantConnection;
+import io.quorate.testkit.internal.InstantConnection;
 import io.quorate.thread.internal.Ownership;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;

@@ -21,7 +21,7 @@ import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.internal.fields.SpaceShare;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.quorate;
 
 import io.quorate.call.internal.BatchTimeout;
 import io.quorate.call.internal.BatchTimeout.Scope;
-import io.quorate.validation.OptionChecks;
+import io.quorate.validation.internal.OptionChecks;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;

@@ -12,7 +12,7 @@ import io.quorate.engine.internal.operation.NewVersions;
 import io.quorate.error.ClockSkewException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.metrics.OperationKind;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
 import java.util.Collection;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.error.LeaseLostException;
 import io.quorate.error.QuorateException;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -5,7 +5,7 @@ import io.quorate.error.ErrorDetails;
 import io.quorate.error.Outcome;
 import io.quorate.error.RedactedException;
 import io.quorate.error.UndecodableValueException;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
 import java.util.List;
 import java.util.Objects;

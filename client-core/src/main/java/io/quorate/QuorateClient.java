@@ -18,7 +18,7 @@ import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.WriteOrder;
 import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.url.internal.ClientUrl;
-import io.quorate.validation.OptionChecks;
+import io.quorate.validation.internal.OptionChecks;
 import io.quorate.version.Version;
 import java.time.Duration;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package io.quorate;
 import io.quorate.call.internal.BatchEntries;
 import io.quorate.call.internal.Values;
 import io.quorate.error.QuorateException;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Collections;

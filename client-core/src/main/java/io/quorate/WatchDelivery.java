@@ -9,7 +9,7 @@ import io.quorate.error.ErrorDetails;
 import io.quorate.error.Outcome;
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;

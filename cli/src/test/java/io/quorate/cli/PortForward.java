@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import io.quorate.testkit.internal.Ports;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,5 +1,6 @@
 package io.quorate.metrics;
 
+import io.quorate.metrics.internal.LatencyRecorder;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
@@ -24,13 +25,20 @@ public final class LatencySnapshot {
         this.meanNs = histogram.getMean();
     }
 
-    static LatencySnapshot of(final Histogram owned) {
-        return new LatencySnapshot(owned);
+    /**
+     * Takes a snapshot of a histogram.
+     *
+     * @param histogram latencies in nanoseconds; it is copied
+     * @return the snapshot
+     * @since 0.10.0
+     */
+    public static LatencySnapshot of(final Histogram histogram) {
+        return new LatencySnapshot(histogram.copy());
     }
 
     /** {@return an empty snapshot} */
     public static LatencySnapshot empty() {
-        return of(LatencyRecorder.emptyHistogram());
+        return new LatencySnapshot(LatencyRecorder.emptyHistogram());
     }
 
     /** {@return the number of durations} */
@@ -102,7 +110,7 @@ public final class LatencySnapshot {
     public LatencySnapshot plus(final LatencySnapshot other) {
         final Histogram sum = histogram.copy();
         sum.add(other.histogram);
-        return of(sum);
+        return new LatencySnapshot(sum);
     }
 
     /**
@@ -115,7 +123,7 @@ public final class LatencySnapshot {
     public LatencySnapshot since(final LatencySnapshot earlier) {
         final Histogram difference = histogram.copy();
         difference.subtract(earlier.histogram);
-        return of(difference);
+        return new LatencySnapshot(difference);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.quorate.ring;
 
+import io.quorate.ring.internal.AtomicNames;
+
 /**
  * The hash that places member tokens and keys on the ring. Must be the same for all clients and nodes of a cluster.
  *

@@ -2,6 +2,7 @@ package io.quorate.ring;
 
 import com.dynatrace.hash4j.hashing.Hasher32;
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.quorate.ring.internal.AtomicNames;
 import java.util.Objects;
 
 /** Murmur3-32 with seed 0. The hash is the upper half of the result, so that tokens cover the whole unsigned range. */

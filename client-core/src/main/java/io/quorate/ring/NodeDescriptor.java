@@ -1,5 +1,7 @@
 package io.quorate.ring;
 
+import io.quorate.ring.internal.HostPort;
+
 /**
  * A member of the ring: name, address, weight and zone.
  *

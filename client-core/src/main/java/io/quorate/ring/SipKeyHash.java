@@ -1,5 +1,6 @@
 package io.quorate.ring;
 
+import io.quorate.ring.internal.AtomicNames;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

@@ -2,6 +2,7 @@ package io.quorate.ring;
 
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.quorate.ring.internal.AtomicNames;
 import java.util.Objects;
 
 /** XXH3-64 with seed 0. */

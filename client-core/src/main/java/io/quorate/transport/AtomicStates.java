@@ -1,7 +1,7 @@
 package io.quorate.transport;
 
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 

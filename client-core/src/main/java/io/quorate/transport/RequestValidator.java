@@ -1,7 +1,7 @@
 package io.quorate.transport;
 
-import io.quorate.ring.AtomicNames;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.ring.internal.AtomicNames;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.time.Instant;
 import java.util.function.LongSupplier;
 

@@ -1,5 +1,7 @@
 package io.quorate.validation;
 
+import io.quorate.validation.internal.KeyText;
+import io.quorate.validation.internal.TextRules;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link KeyValuePolicy#original()}. */

@@ -1,5 +1,6 @@
 package io.quorate.validation;
 
+import io.quorate.validation.internal.KeyText;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.quorate.version;
 
+import io.quorate.version.internal.HybridLogicalClock;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -2,6 +2,7 @@ package io.quorate.validation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.validation.internal.KeyText;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 

@@ -3,6 +3,7 @@ package io.quorate.version;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

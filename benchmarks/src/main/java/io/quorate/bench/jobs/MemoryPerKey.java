@@ -5,7 +5,7 @@ import io.quorate.bench.peers.QuorateNodes;
 import io.quorate.bench.peers.RedisShards;
 import io.quorate.bench.results.Results;
 import io.quorate.testkit.internal.Jvm;
-import io.quorate.testkit.server.RedisServers;
+import io.quorate.testkit.internal.server.RedisServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.quorate.bench.peers.Program;
 import io.quorate.bench.peers.QuorateNodes;
 import io.quorate.bench.peers.QuorumServers;
 import io.quorate.bench.results.Results;
-import io.quorate.testkit.server.ServerGroup;
+import io.quorate.testkit.internal.server.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.quorate.bench.peers;
 
-import io.quorate.testkit.server.RedisCluster;
-import io.quorate.testkit.server.RedisServers;
+import io.quorate.testkit.internal.server.RedisCluster;
+import io.quorate.testkit.internal.server.RedisServers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.quorate.bench.tcp;
 
 import io.quorate.bench.ClosedLoop;
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.bench.peers.QuorumServers;
 import io.quorate.bench.peers.RedisShards;
-import io.quorate.testkit.server.RedisServers;
-import io.quorate.testkit.server.ServerGroup;
+import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.internal.server.ServerGroup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

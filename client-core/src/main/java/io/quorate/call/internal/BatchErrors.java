@@ -6,7 +6,7 @@ import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.metrics.OperationKind;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;
 import io.quorate.transport.Transport;
 import io.quorate.validation.KeyValuePolicy;
-import io.quorate.validation.OptionChecks;
+import io.quorate.validation.internal.OptionChecks;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

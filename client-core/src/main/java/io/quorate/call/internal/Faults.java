@@ -1,8 +1,8 @@
 package io.quorate.call.internal;
 
 import io.quorate.metrics.ClientListener;
-import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
+import io.quorate.metrics.internal.ClientMetrics;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,7 +6,7 @@ import io.quorate.error.Outcome;
 import io.quorate.error.RedactedException;
 import io.quorate.error.UndecodableValueException;
 import io.quorate.error.ValidationException;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -6,8 +6,8 @@ import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
 import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.engine.internal.window.SizeClass;
-import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.OperationKind;
+import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.version.Version;
 import java.util.List;
 

@@ -9,9 +9,9 @@ import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.fields.TurnFields;
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import io.quorate.version.Versions;
+import io.quorate.version.internal.HybridLogicalClock;
 import org.jspecify.annotations.Nullable;
 
 /**

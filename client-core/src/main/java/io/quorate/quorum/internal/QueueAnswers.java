@@ -3,7 +3,7 @@ package io.quorate.quorum.internal;
 import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.internal.fields.TurnFields;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.concurrent.TimeUnit;
 
 /**

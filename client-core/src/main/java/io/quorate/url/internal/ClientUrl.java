@@ -1,6 +1,6 @@
 package io.quorate.url.internal;
 
-import io.quorate.ring.Seeds;
+import io.quorate.ring.internal.Seeds;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static io.quorate.transport.FakeReply.stored;
 import static io.quorate.transport.FakeReply.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.metrics.ReplyListener;
+import io.quorate.metrics.internal.ReplyListener;
 import io.quorate.transport.FakeReply;
 import io.quorate.transport.ReplicaRequest;
 import java.util.function.Function;

@@ -6,7 +6,7 @@ import io.quorate.AllocationMeter;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
-import io.quorate.metrics.ReplyListener;
+import io.quorate.metrics.internal.ReplyListener;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.NodeDescriptor;

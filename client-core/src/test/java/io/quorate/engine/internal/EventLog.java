@@ -3,7 +3,7 @@ package io.quorate.engine.internal;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.OperationKind;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;

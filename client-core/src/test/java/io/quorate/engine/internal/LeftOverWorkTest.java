@@ -12,7 +12,7 @@ import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.metrics.ClientListener;
-import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.internal.ClientMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
-import io.quorate.metrics.ReplyListener;
+import io.quorate.metrics.internal.ReplyListener;
 import io.quorate.transport.FakeReply;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;

@@ -16,7 +16,7 @@ import io.quorate.error.OperationCancelledException;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.time.Env;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

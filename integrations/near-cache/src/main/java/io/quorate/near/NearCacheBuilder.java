@@ -7,7 +7,7 @@ import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.Values;
 import io.quorate.engine.internal.feed.Staleness;
 import io.quorate.engine.internal.local.KeyState;
-import io.quorate.validation.OptionChecks;
+import io.quorate.validation.internal.OptionChecks;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

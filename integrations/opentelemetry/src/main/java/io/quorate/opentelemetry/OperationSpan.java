@@ -8,7 +8,7 @@ import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.TracingListener.OperationTrace;
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import java.time.Instant;

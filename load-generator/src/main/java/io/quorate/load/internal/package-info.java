@@ -1,4 +1,4 @@
-/** The quorate command line and its load generator. */
+/** The load generator. */
 @NullMarked
 package io.quorate.load.internal;
 

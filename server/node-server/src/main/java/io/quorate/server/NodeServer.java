@@ -1,16 +1,16 @@
 package io.quorate.server;
 
 import io.quorate.internal.net.FreePorts;
-import io.quorate.node.DiskEngines;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.MemoryEngine;
-import io.quorate.node.MetricsEndpoint;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.StoreSync;
 import io.quorate.node.SyncOptions;
-import io.quorate.ring.HostPort;
+import io.quorate.node.internal.DiskEngines;
+import io.quorate.node.internal.MetricsEndpoint;
+import io.quorate.ring.internal.HostPort;
 import io.quorate.ringsource.internal.RingFollower;
 import io.quorate.ringsource.internal.RingSource;
 import io.quorate.server.NodeStartException.Step;

@@ -27,7 +27,7 @@ import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransport;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

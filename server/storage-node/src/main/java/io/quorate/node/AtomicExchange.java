@@ -3,7 +3,7 @@ package io.quorate.node;
 import io.quorate.node.internal.store.BallotFloor;
 import io.quorate.node.internal.store.DueRecords;
 import io.quorate.node.internal.store.InFlight;
-import io.quorate.ring.AtomicNames;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaListener;

@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.ring.AtomicNames;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;

@@ -1,7 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.internal.store.BallotFloor;
-import io.quorate.ring.AtomicNames;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.fields.FeedFields;

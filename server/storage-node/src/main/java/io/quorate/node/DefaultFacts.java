@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.MemoryFacts;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;

@@ -4,11 +4,11 @@ import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.PageReader;
 import io.quorate.node.internal.store.PurgeSteps;
 import io.quorate.node.internal.store.StoreTally;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.Standing;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.List;
 

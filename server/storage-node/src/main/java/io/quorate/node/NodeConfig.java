@@ -1,12 +1,12 @@
 package io.quorate.node;
 
-import io.quorate.ring.HostPort;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingMember;
 import io.quorate.ring.RingState;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.ring.internal.HostPort;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

@@ -1,14 +1,15 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.store.InFlight;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingState;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

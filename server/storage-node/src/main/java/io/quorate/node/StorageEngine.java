@@ -163,7 +163,7 @@ public interface StorageEngine extends AutoCloseable {
     /**
      * Spares a store of plain keys the scan for expired values.
      *
-     * @return false only if the store has no {@linkplain io.quorate.ring.AtomicNames record of an atomic key}
+     * @return false only if the store has no {@linkplain io.quorate.ring.internal.AtomicNames record of an atomic key}
      */
     default boolean mayHaveAtomicKeys() {
         return true;

@@ -1,5 +1,7 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.HistorySource;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PurgeSteps;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;

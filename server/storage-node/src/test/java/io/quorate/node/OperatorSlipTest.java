@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.MemberChange;
+import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.ClusterFacts;

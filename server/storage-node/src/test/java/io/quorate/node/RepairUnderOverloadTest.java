@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.Env;
 import java.util.Comparator;

@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.node.internal.ReplyBatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 

@@ -6,16 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.MemberChange;
 import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.pull.StorePull;
 import io.quorate.node.internal.store.StoreTally;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;

@@ -2,6 +2,7 @@ package io.quorate.version;
 
 import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 
+import io.quorate.version.internal.HybridLogicalClock;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.JCStressTest;

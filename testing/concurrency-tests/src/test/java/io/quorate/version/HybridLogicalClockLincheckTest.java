@@ -1,6 +1,7 @@
 package io.quorate.version;
 
 import io.quorate.concurrency.LincheckEffort;
+import io.quorate.version.internal.HybridLogicalClock;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import io.quorate.testkit.internal.Firewall;
 import io.quorate.testkit.internal.Ports;
 import java.io.IOException;

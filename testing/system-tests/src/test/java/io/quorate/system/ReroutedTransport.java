@@ -1,7 +1,7 @@
 package io.quorate.system;
 
-import io.quorate.ring.HostPort;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.internal.HostPort;
 import io.quorate.transport.DialTimeout;
 import io.quorate.transport.Encryption;
 import io.quorate.transport.ReplicaConnection;

@@ -1,5 +1,6 @@
 package io.quorate.testkit;
 
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.time.Env;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

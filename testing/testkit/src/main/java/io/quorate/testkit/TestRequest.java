@@ -1,5 +1,6 @@
 package io.quorate.testkit;
 
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import java.nio.ByteBuffer;
@@ -184,8 +185,8 @@ public record TestRequest(
      * @return an equal one with its own bytes
      */
     public static TestRequest copyOf(final ReplicaRequest request) {
-        final byte[] key = copyOf(request.bytes(), request.keyOffset(), request.keyLength());
-        final byte[] value = copyOf(request.bytes(), request.valueOffset(), request.valueLength());
+        final byte[] key = TestReply.bytesOf(request.bytes(), request.keyOffset(), request.keyLength());
+        final byte[] value = TestReply.bytesOf(request.bytes(), request.valueOffset(), request.valueLength());
         return of(request.kind(), key, value, new Version(request.timestamp(), request.writerId()))
                 .withFlags(request.flags())
                 .withRingEpoch(request.ringEpoch())
@@ -302,22 +303,16 @@ public record TestRequest(
 
     /** {@return a copy of the key} */
     public byte[] key() {
-        return copyOf(bytes, keyOffset, keyLength);
+        return TestReply.bytesOf(bytes, keyOffset, keyLength);
     }
 
     /** {@return a copy of the value} */
     public byte[] value() {
-        return copyOf(bytes, valueOffset, valueLength);
+        return TestReply.bytesOf(bytes, valueOffset, valueLength);
     }
 
     /** {@return the version to store} */
     public Version version() {
         return new Version(timestamp, writerId);
-    }
-
-    static byte[] copyOf(final ByteBuffer buffer, final int offset, final int length) {
-        final byte[] copy = new byte[length];
-        buffer.get(offset, copy, 0, length);
-        return copy;
     }
 }

@@ -7,7 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.testkit.FakeReplica.Sent;
+import io.quorate.testkit.internal.FakeReplica;
+import io.quorate.testkit.internal.FakeReplica.Sent;
+import io.quorate.testkit.internal.FakeTransport;
+import io.quorate.testkit.internal.RecordingListener;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.testkit.internal.SeededRandom;
 import org.junit.jupiter.api.Test;
 
 class SeededRandomTest {

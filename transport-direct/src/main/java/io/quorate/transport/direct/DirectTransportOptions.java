@@ -2,7 +2,7 @@ package io.quorate.transport.direct;
 
 import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.internal.frame.FrameFormat;
-import io.quorate.validation.OptionChecks;
+import io.quorate.validation.internal.OptionChecks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.contract.NodeBehaviour;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;

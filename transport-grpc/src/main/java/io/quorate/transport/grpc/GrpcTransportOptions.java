@@ -1,6 +1,6 @@
 package io.quorate.transport.grpc;
 
-import io.quorate.validation.OptionChecks;
+import io.quorate.validation.internal.OptionChecks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;

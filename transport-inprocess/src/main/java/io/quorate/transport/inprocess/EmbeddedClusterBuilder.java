@@ -1,9 +1,9 @@
 package io.quorate.transport.inprocess;
 
-import io.quorate.node.DiskEngines;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.internal.DiskEngines;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;

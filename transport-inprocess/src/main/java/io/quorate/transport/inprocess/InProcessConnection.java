@@ -7,7 +7,7 @@ import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.SafeListener;
-import io.quorate.transport.StateTeller;
+import io.quorate.transport.internal.StateTeller;
 import org.jspecify.annotations.Nullable;
 
 /**

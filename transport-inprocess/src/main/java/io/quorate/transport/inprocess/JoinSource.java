@@ -1,12 +1,12 @@
 package io.quorate.transport.inprocess;
 
-import io.quorate.node.MemoryFacts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.MemoryFacts;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;

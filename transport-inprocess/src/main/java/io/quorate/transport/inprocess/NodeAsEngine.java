@@ -1,12 +1,12 @@
 package io.quorate.transport.inprocess;
 
-import io.quorate.node.MemoryFacts;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.StoreFacts;
+import io.quorate.node.internal.MemoryFacts;
 import io.quorate.transport.ReplicaRequest;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;

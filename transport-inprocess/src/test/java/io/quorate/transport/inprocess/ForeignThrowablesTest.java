@@ -3,8 +3,8 @@ package io.quorate.transport.inprocess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.testkit.FakeEnv;
-import io.quorate.testkit.RecordingListener;
-import io.quorate.testkit.ThrowingListener;
+import io.quorate.testkit.internal.RecordingListener;
+import io.quorate.testkit.internal.ThrowingListener;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import java.time.Duration;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.testkit.CallEnd;
-import io.quorate.testkit.RecordingListener;
-import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.CallEnd;
+import io.quorate.testkit.internal.RecordingListener;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.testkit.FakeEnv;
-import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;

@@ -1,13 +1,27 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.internal.RedisInfo;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingMember;
 import io.quorate.ring.RingState;
 import io.quorate.time.Env;
-import io.quorate.transport.redis.MarkerCommands.Step;
+import io.quorate.transport.redis.internal.AtomicMove;
+import io.quorate.transport.redis.internal.Census;
+import io.quorate.transport.redis.internal.Facts;
+import io.quorate.transport.redis.internal.Marker;
+import io.quorate.transport.redis.internal.MarkerCommands.Step;
+import io.quorate.transport.redis.internal.MemberChecks;
+import io.quorate.transport.redis.internal.NoVote;
+import io.quorate.transport.redis.internal.Operator;
+import io.quorate.transport.redis.internal.OperatorLink;
+import io.quorate.transport.redis.internal.Placement;
+import io.quorate.transport.redis.internal.PlainMove;
+import io.quorate.transport.redis.internal.RingChange;
+import io.quorate.transport.redis.internal.Server;
+import io.quorate.transport.redis.internal.ServerChecks;
+import io.quorate.transport.redis.internal.StoreId;
+import io.quorate.transport.redis.internal.Survey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +38,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RedisRing {
     private static final Logger LOG = LoggerFactory.getLogger(RedisRing.class);
-    private static final String OR_ACCEPT = ", or accept the risk with durability=forgetful";
 
     private final RingState state;
     private final boolean linearizablePuts;
@@ -80,15 +93,8 @@ public final class RedisRing {
      * @throws IllegalArgumentException if it is not 1 to the replication factor
      */
     public RedisRing withWriteQuorum(final int smallest) {
-        checkWriteQuorum(smallest, placement.replicationFactor());
+        Facts.checkWriteQuorum(smallest, placement.replicationFactor());
         return new RedisRing(this, smallest);
-    }
-
-    static void checkWriteQuorum(final int writeQuorum, final int replicationFactor) {
-        if (writeQuorum < 1 || writeQuorum > replicationFactor) {
-            throw new IllegalArgumentException(
-                    "writeQuorum=" + writeQuorum + " must be 1 to the replication factor, " + replicationFactor);
-        }
     }
 
     /**
@@ -151,7 +157,7 @@ public final class RedisRing {
         final List<Server> given = new ArrayList<>();
         for (final OperatorLink link : servers.stream().map(operator::dial).toList()) {
             final Server server = new Server(link);
-            server.refuseIf(unfit(server.info(), linearizablePuts, durability));
+            server.refuseIf(MemberChecks.unfit(server.info(), linearizablePuts, durability));
             server.refuseIf(conflict(server));
             given.add(server);
         }
@@ -166,10 +172,10 @@ public final class RedisRing {
             server.refuseIf(lostVote(server, given, known));
         }
         final boolean mustKeepWrites = linearizablePuts
-                || !acceptsLoss(
+                || !MemberChecks.acceptsLoss(
                         known.stream().filter(server -> !isNew(server.marker())).toList());
         for (final Server server : fresh) {
-            server.refuseIf(unfitForNewStore(server.info(), mustKeepWrites, durability));
+            server.refuseIf(MemberChecks.unfitForNewStore(server.info(), mustKeepWrites, durability));
         }
         final Facts facts = facts(known, options, env);
         final String prefix = Facts.keyPrefix(facts, options);
@@ -363,40 +369,6 @@ public final class RedisRing {
             LOG.warn("{}: cannot check that it has no records yet: grant +scan", server.address());
             return 0;
         }
-    }
-
-    /** Why a server must not be a member; null if it may. */
-    static @Nullable String unfit(
-            final RedisInfo info, final boolean mustKeepWrites, final RedisDurability durability) {
-        final String problem = ServerChecks.problem(info);
-        if (problem != null || durability == RedisDurability.ASSUMED) {
-            return problem;
-        }
-        final String secret = ServerChecks.secret(info);
-        if (secret != null || durability == RedisDurability.FORGETFUL) {
-            return secret;
-        }
-        final String risk = mustKeepWrites ? ServerChecks.riskOfLoss(info) : null;
-        return risk == null ? null : risk + OR_ACCEPT;
-    }
-
-    /** As {@link #unfit}, for a server that gets a new store. A rewrite of its file is no reason to refuse any other. */
-    static @Nullable String unfitForNewStore(
-            final RedisInfo info, final boolean mustKeepWrites, final RedisDurability durability) {
-        final String problem = unfit(info, mustKeepWrites, durability);
-        if (problem == null
-                && durability == RedisDurability.CHECKED
-                && ServerChecks.isDurable(info)
-                && ServerChecks.mayLackItsFirstLog(info)) {
-            return "it may lose acknowledged writes in a crash, since it is still writing its append-only file: try again when"
-                    + " INFO shows aof_rewrite_in_progress:0 and aof_rewrite_scheduled:0" + OR_ACCEPT;
-        }
-        return problem;
-    }
-
-    /** Whether one of a cluster's members can lose writes. Its operator has accepted that, and is not asked again for each further server. */
-    static boolean acceptsLoss(final List<Server> members) {
-        return members.stream().anyMatch(member -> ServerChecks.riskOfLoss(member.info()) != null);
     }
 
     private boolean isMember(final Marker marker) {

@@ -1,6 +1,6 @@
 package io.quorate.transport.redis;
 
-import io.quorate.validation.OptionChecks;
+import io.quorate.validation.internal.OptionChecks;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

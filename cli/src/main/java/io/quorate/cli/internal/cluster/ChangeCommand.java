@@ -7,7 +7,7 @@ import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.FileErrors;
 import io.quorate.internal.files.ShellWord;
-import io.quorate.node.MemberChange;
+import io.quorate.node.internal.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ringsource.internal.RingSource;

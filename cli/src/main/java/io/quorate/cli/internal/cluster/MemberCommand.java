@@ -2,10 +2,10 @@ package io.quorate.cli.internal.cluster;
 
 import io.quorate.cli.internal.members.PlacementWarnings;
 import io.quorate.cli.support.internal.program.UsageError;
-import io.quorate.node.MemberChange;
-import io.quorate.ring.HostPort;
+import io.quorate.node.internal.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
+import io.quorate.ring.internal.HostPort;
 import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;

@@ -1,6 +1,6 @@
 package io.quorate.cli.internal.cluster;
 
-import io.quorate.node.MemberChange;
+import io.quorate.node.internal.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import java.io.IOException;

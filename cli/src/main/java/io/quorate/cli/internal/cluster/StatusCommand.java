@@ -5,7 +5,7 @@ import io.quorate.cli.internal.members.MemberFinder;
 import io.quorate.cli.internal.options.RingSourceOption;
 import io.quorate.cli.support.internal.option.Durations;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.node.MemberChange;
+import io.quorate.node.internal.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;

@@ -11,7 +11,7 @@ import io.quorate.error.ClockSkewException;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
 import java.util.List;
 import java.util.function.Supplier;

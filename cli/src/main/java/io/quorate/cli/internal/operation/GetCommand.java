@@ -8,7 +8,7 @@ import io.quorate.cli.internal.data.Hints;
 import io.quorate.cli.internal.data.Item;
 import io.quorate.cli.support.internal.option.Exclusion;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -1,8 +1,8 @@
 package io.quorate.cli.internal.options;
 
 import io.quorate.cli.support.internal.option.Numbers;
-import io.quorate.node.StoreLabel;
-import io.quorate.node.StoreOrigin;
+import io.quorate.node.internal.StoreLabel;
+import io.quorate.node.internal.StoreOrigin;
 import io.quorate.ring.RingState;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;

@@ -5,7 +5,7 @@ import io.quorate.cli.support.internal.option.HashKeyFile;
 import io.quorate.cli.support.internal.option.RedisServers;
 import io.quorate.cli.support.internal.option.ServerList;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.node.MemberChange;
+import io.quorate.node.internal.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.server.grpc.internal.calls.RestoreCalls;
 import io.quorate.server.grpc.internal.calls.RestoreCalls.Description;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.quorate.cli.internal.restore;
 
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RecordImport;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.version.Versions;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -18,7 +18,7 @@ import io.quorate.node.internal.reset.ClockReset;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

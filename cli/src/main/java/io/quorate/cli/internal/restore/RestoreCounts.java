@@ -3,7 +3,7 @@ package io.quorate.cli.internal.restore;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RecordImport;
-import io.quorate.ring.AtomicNames;
+import io.quorate.ring.internal.AtomicNames;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.EnumMap;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.cli.Cli;
 import io.quorate.node.PeerEntry;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.quorate.ring.RingConfig;
 import io.quorate.ring.StoreRecord;
 import io.quorate.server.NodeServer;
 import io.quorate.testkit.internal.Ports;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

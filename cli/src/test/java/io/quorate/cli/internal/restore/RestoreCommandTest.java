@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cli.Cli;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.node.DiskEngines;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerEntry;
@@ -18,6 +17,7 @@ import io.quorate.node.RecordImport;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
+import io.quorate.node.internal.DiskEngines;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;

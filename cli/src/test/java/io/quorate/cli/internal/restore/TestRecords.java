@@ -7,7 +7,7 @@ import io.quorate.node.RecordImport;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -15,7 +15,7 @@ import io.quorate.error.internal.KeyAttempts;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.thread.internal.SpareThreads;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

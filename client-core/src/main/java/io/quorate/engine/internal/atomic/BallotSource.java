@@ -4,8 +4,8 @@ import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.quorum.internal.atomic.Ballots;
 import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.time.Env;
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 

@@ -12,7 +12,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.thread.internal.SpareThreads;
 import io.quorate.time.Env;
 import io.quorate.transport.internal.fields.FeedFields;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

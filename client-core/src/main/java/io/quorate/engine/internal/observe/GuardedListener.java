@@ -2,12 +2,12 @@ package io.quorate.engine.internal.observe;
 
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.ClientListener;
-import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
-import io.quorate.metrics.FlightEvents;
 import io.quorate.metrics.OperationKind;
-import io.quorate.metrics.ReplyListener;
 import io.quorate.metrics.TracingListener;
+import io.quorate.metrics.internal.ClientMetrics;
+import io.quorate.metrics.internal.FlightEvents;
+import io.quorate.metrics.internal.ReplyListener;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

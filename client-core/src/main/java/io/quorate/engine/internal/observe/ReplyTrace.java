@@ -6,7 +6,7 @@ import io.quorate.quorum.internal.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which nodes answered an operation and when, for a {@link io.quorate.metrics.ReplyListener} or a
+ * Records which nodes answered an operation and when, for a {@link io.quorate.metrics.internal.ReplyListener} or a
  * {@link io.quorate.metrics.TracingListener}. Slots have one only if there is such a listener.
  *
  * <p><b>Threads.</b> Not thread-safe; confined to the shard of its slot. <b>Allocation.</b> None, except for operations that are followed.

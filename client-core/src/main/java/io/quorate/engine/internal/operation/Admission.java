@@ -8,11 +8,11 @@ import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.UnsupportedException;
 import io.quorate.error.ValidationException;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.Capabilities;
-import io.quorate.validation.KeyText;
 import io.quorate.validation.KeyValuePolicy;
+import io.quorate.validation.internal.KeyText;
 import org.jspecify.annotations.Nullable;
 
 /**

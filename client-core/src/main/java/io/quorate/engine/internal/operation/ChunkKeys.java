@@ -7,7 +7,7 @@ import io.quorate.quorum.internal.OperationState;
 import io.quorate.quorum.internal.ValueBuffer;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.time.Env;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 

@@ -26,8 +26,8 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.fields.SpaceShare;
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

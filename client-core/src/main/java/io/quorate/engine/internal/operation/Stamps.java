@@ -1,7 +1,7 @@
 package io.quorate.engine.internal.operation;
 
 import io.quorate.time.Env;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

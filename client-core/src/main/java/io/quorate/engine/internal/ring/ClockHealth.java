@@ -2,7 +2,7 @@ package io.quorate.engine.internal.ring;
 
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.quorate.engine.Replication;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.RingState;
-import io.quorate.validation.OptionChecks;
+import io.quorate.validation.internal.OptionChecks;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

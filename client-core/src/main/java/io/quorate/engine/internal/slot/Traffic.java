@@ -2,8 +2,8 @@ package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
-import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
+import io.quorate.metrics.internal.ClientMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

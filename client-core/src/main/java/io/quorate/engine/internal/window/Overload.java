@@ -1,7 +1,7 @@
 package io.quorate.engine.internal.window;
 
-import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
+import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.time.Env;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,8 @@
 package io.quorate.quorum.internal.atomic;
 
 import io.quorate.transport.AtomicStates;
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.concurrent.TimeUnit;
 
 /**

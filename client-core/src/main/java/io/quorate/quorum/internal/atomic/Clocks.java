@@ -1,6 +1,6 @@
 package io.quorate.quorum.internal.atomic;
 
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 

@@ -1,7 +1,7 @@
 package io.quorate.quorum.internal.atomic;
 
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -2,9 +2,9 @@ package io.quorate.engine.internal.operation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.Gauges;
+import io.quorate.metrics.internal.ClientMetrics;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package io.quorate.load.internal.check;
 
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;

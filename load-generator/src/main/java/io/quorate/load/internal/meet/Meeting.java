@@ -1,6 +1,6 @@
 package io.quorate.load.internal.meet;
 
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.quorate.load.internal.meet;
 
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

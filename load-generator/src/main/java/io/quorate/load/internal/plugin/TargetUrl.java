@@ -1,7 +1,7 @@
 package io.quorate.load.internal.plugin;
 
 import io.quorate.internal.files.Secrets;
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import io.quorate.url.internal.UrlQuery;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;

@@ -7,7 +7,7 @@ import io.quorate.load.internal.check.Staleness;
 import io.quorate.load.internal.check.Violation;
 import io.quorate.load.internal.check.ViolationKind;
 import io.quorate.load.internal.record.Times;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -9,7 +9,7 @@ import io.quorate.load.internal.record.ReplicaTraffic;
 import io.quorate.load.internal.workload.OperationType;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
-import io.quorate.metrics.ReplyListener;
+import io.quorate.metrics.internal.ReplyListener;
 import io.quorate.target.TargetEvents;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;

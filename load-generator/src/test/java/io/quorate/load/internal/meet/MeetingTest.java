@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import io.quorate.testkit.internal.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,11 +1,11 @@
 package io.quorate.server.grpc;
 
-import io.quorate.node.FileBudget;
+import io.quorate.node.internal.FileBudget;
 import io.quorate.server.grpc.internal.server.ListenAddress;
 import io.quorate.serving.internal.limits.ConnectionBudget;
 import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.grpc.GrpcTls;
-import io.quorate.validation.OptionChecks;
+import io.quorate.validation.internal.OptionChecks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package io.quorate.transport.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.testkit.RecordingListener;
-import io.quorate.testkit.ThrowingListener;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.RecordingListener;
+import io.quorate.testkit.internal.ThrowingListener;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.grpc.internal.client.channel.AddressLookup;

@@ -11,7 +11,7 @@ import io.quorate.error.QuorumNotMetException;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.server.grpc.GrpcNodeServer;
 import io.quorate.server.grpc.GrpcNodeServerOptions;
-import io.quorate.testkit.contract.ContractNodes;
+import io.quorate.testkit.contract.internal.ContractNodes;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.Ports;
 import java.io.IOException;

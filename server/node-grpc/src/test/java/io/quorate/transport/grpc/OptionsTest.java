@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.internal.EngineConfig;
-import io.quorate.node.FileBudget;
-import io.quorate.ring.HostPort;
+import io.quorate.node.internal.FileBudget;
+import io.quorate.ring.internal.HostPort;
 import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.server.grpc.internal.server.ListenAddress;
 import io.quorate.serving.internal.limits.ConnectionBudget;

@@ -3,10 +3,10 @@ package io.quorate.transport.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.testkit.CallEnd;
+import io.quorate.testkit.internal.CallEnd;
 import io.quorate.testkit.internal.Poll;
-import io.quorate.testkit.server.TestAuthority;
-import io.quorate.testkit.server.TestCertificate;
+import io.quorate.testkit.internal.server.TestAuthority;
+import io.quorate.testkit.internal.server.TestCertificate;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.grpc.internal.client.channel.AddressLookup;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.quorate.transport.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.quorate.ring.HostPort;
-import io.quorate.testkit.TestReply;
+import io.quorate.ring.internal.HostPort;
 import io.quorate.testkit.internal.Ports;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.ReplicaListener;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -33,8 +33,8 @@ import io.quorate.serving.internal.limits.ConnectionPace;
 import io.quorate.serving.internal.requests.ServerLoops;
 import io.quorate.testkit.internal.Jvm;
 import io.quorate.testkit.internal.Poll;
-import io.quorate.testkit.server.TestAuthority;
-import io.quorate.testkit.server.TestCertificate;
+import io.quorate.testkit.internal.server.TestAuthority;
+import io.quorate.testkit.internal.server.TestCertificate;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.grpc.internal.client.channel.Channels;
 import io.quorate.transport.grpc.internal.netty.GrpcCredentials;
@@ -222,7 +222,8 @@ class TlsTest {
     private static ServingStatus statusOfCertificate(final GrpcTls server) {
         try (TestNode node = new TestNode(options -> options.tls(server));
                 GrpcTransport transport = transport(trusting(ofNodes))) {
-            return HealthGrpc.newBlockingStub(Channels.of(transport).open(NodeDescriptor.of(node.address()), true, () -> {}))
+            return HealthGrpc.newBlockingStub(
+                            Channels.of(transport).open(NodeDescriptor.of(node.address()), true, () -> {}))
                     .withDeadlineAfter(Duration.ofNanos(Wire.PATIENCE_NS))
                     .check(HealthCheckRequest.newBuilder()
                             .setService(GrpcNodeServer.CERTIFICATE)

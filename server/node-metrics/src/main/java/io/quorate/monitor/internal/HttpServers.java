@@ -1,8 +1,8 @@
 package io.quorate.monitor.internal;
 
 import io.prometheus.metrics.exporter.httpserver.HTTPServer;
-import io.quorate.node.FileBudget;
-import io.quorate.ring.HostPort;
+import io.quorate.node.internal.FileBudget;
+import io.quorate.ring.internal.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,7 +1,7 @@
 package io.quorate.ringsource.internal;
 
 import io.quorate.internal.files.UserFile;
-import io.quorate.node.HistoryRecord;
+import io.quorate.node.internal.HistoryRecord;
 import io.quorate.ring.RingState;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -9,7 +9,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.quorate.internal.files.Excerpt;
 import io.quorate.node.ClusterHistory;
-import io.quorate.node.HistoryRecord;
+import io.quorate.node.internal.HistoryRecord;
 import io.quorate.ring.StoreRecord;
 import java.io.IOException;
 import java.util.ArrayList;

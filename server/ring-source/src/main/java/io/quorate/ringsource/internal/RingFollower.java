@@ -1,10 +1,10 @@
 package io.quorate.ringsource.internal;
 
-import io.quorate.node.HistoryRecord;
-import io.quorate.node.HistorySource;
-import io.quorate.node.MemberChange;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.HistoryRecord;
+import io.quorate.node.internal.HistorySource;
+import io.quorate.node.internal.MemberChange;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;

@@ -1,6 +1,6 @@
 package io.quorate.ringsource.internal;
 
-import io.quorate.node.HistoryRecord;
+import io.quorate.node.internal.HistoryRecord;
 import io.quorate.ring.RingState;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

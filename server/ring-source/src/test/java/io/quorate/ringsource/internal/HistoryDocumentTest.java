@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.ClusterHistory;
-import io.quorate.node.HistoryRecord;
+import io.quorate.node.internal.HistoryRecord;
 import io.quorate.ring.StoreRecord;
 import java.io.IOException;
 import java.util.List;

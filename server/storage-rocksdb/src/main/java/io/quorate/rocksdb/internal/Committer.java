@@ -2,11 +2,11 @@ package io.quorate.rocksdb.internal;
 
 import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
-import io.quorate.node.ReplyBatch;
 import io.quorate.node.Reserve;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.SyncMode;
-import io.quorate.ring.AtomicNames;
+import io.quorate.node.internal.ReplyBatch;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;

@@ -1,6 +1,6 @@
 package io.quorate.rocksdb.internal;
 
-import io.quorate.node.FileBudget;
+import io.quorate.node.internal.FileBudget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package io.quorate.rocksdb.internal;
 
-import io.quorate.node.StoreRefusedException;
+import io.quorate.node.internal.StoreRefusedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

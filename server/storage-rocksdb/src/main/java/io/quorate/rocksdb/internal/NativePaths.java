@@ -1,6 +1,6 @@
 package io.quorate.rocksdb.internal;
 
-import io.quorate.node.StoreRefusedException;
+import io.quorate.node.internal.StoreRefusedException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.quorate.rocksdb.internal;
 
-import io.quorate.node.DiskEngines;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageEngine;
-import io.quorate.node.StoreLabel;
-import io.quorate.node.StoreReader;
 import io.quorate.node.SyncMode;
+import io.quorate.node.internal.DiskEngines;
+import io.quorate.node.internal.StoreLabel;
+import io.quorate.node.internal.StoreReader;
 import io.quorate.time.Env;
 import java.io.IOException;
 import java.nio.ByteBuffer;

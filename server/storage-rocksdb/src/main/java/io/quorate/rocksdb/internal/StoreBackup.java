@@ -1,8 +1,8 @@
 package io.quorate.rocksdb.internal;
 
 import io.quorate.node.DiskOptions;
-import io.quorate.node.StoreOrigin;
-import io.quorate.node.StoreRefusedException;
+import io.quorate.node.internal.StoreOrigin;
+import io.quorate.node.internal.StoreRefusedException;
 import io.quorate.time.Env;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,8 +1,8 @@
 package io.quorate.rocksdb.internal;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.ServedEpoch;
-import io.quorate.node.StoreRefusedException;
+import io.quorate.node.internal.ServedEpoch;
+import io.quorate.node.internal.StoreRefusedException;
 import io.quorate.ring.KeyHash;
 import io.quorate.time.Env;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.quorate.rocksdb.internal;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StoreFacts;
-import io.quorate.node.StoreOrigin;
-import io.quorate.node.StoreRefusedException;
+import io.quorate.node.internal.StoreOrigin;
+import io.quorate.node.internal.StoreRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.quorate.rocksdb.internal;
 
-import io.quorate.node.ServedEpoch;
-import io.quorate.node.StoreLabel;
-import io.quorate.node.StoreOrigin;
+import io.quorate.node.internal.ServedEpoch;
+import io.quorate.node.internal.StoreLabel;
+import io.quorate.node.internal.StoreOrigin;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Instant;

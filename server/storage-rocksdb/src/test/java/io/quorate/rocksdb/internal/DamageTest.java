@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.DiskOptions;
-import io.quorate.node.StoreRefusedException;
 import io.quorate.node.SyncMode;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.node.internal.StoreRefusedException;
+import io.quorate.testkit.internal.SeededRandom;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

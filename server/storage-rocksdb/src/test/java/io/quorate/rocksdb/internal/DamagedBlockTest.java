@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RingPlace;
-import io.quorate.node.StoreReader;
-import io.quorate.testkit.TestReply;
+import io.quorate.node.internal.StoreReader;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.DiskOptions;
-import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import java.nio.file.Path;

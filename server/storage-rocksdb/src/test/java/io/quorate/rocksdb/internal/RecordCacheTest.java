@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.NodeReply;
-import io.quorate.ring.AtomicNames;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.ReplicaReply;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -4,7 +4,7 @@ import io.quorate.node.DiskOptions;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.SyncMode;
 import io.quorate.testkit.FakeEnv;
-import io.quorate.testkit.contract.StorageEngineContract;
+import io.quorate.testkit.contract.internal.StorageEngineContract;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;

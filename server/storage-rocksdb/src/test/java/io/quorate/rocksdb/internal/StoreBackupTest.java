@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.quorate.node.StoreLabel;
-import io.quorate.node.StoreReader;
-import io.quorate.node.StoreRefusedException;
+import io.quorate.node.internal.StoreLabel;
+import io.quorate.node.internal.StoreReader;
+import io.quorate.node.internal.StoreRefusedException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.quorate.rocksdb.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.node.StoreRefusedException;
+import io.quorate.node.internal.StoreRefusedException;
 import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.PeerEntry;
-import io.quorate.node.StoreReader;
-import io.quorate.node.StoreRefusedException;
 import io.quorate.node.SyncMode;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.node.internal.StoreReader;
+import io.quorate.node.internal.StoreRefusedException;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.SeededRandom;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

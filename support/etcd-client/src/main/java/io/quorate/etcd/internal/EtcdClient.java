@@ -2,9 +2,9 @@ package io.quorate.etcd.internal;
 
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.MetadataUtils;
-import io.quorate.etcd.rpc.RangeRequest;
-import io.quorate.etcd.rpc.WatchCreateRequest;
-import io.quorate.etcd.rpc.WatchGrpc;
+import io.quorate.etcd.internal.rpc.RangeRequest;
+import io.quorate.etcd.internal.rpc.WatchCreateRequest;
+import io.quorate.etcd.internal.rpc.WatchGrpc;
 import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.internal.net.Hosts;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.quorate.etcd.internal;
 
-import io.quorate.etcd.rpc.ResponseHeader;
-import io.quorate.etcd.rpc.StatusResponse;
+import io.quorate.etcd.internal.rpc.ResponseHeader;
+import io.quorate.etcd.internal.rpc.StatusResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

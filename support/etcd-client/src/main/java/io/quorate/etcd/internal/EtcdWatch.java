@@ -3,9 +3,9 @@ package io.quorate.etcd.internal;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
-import io.quorate.etcd.rpc.WatchCreateRequest;
-import io.quorate.etcd.rpc.WatchRequest;
-import io.quorate.etcd.rpc.WatchResponse;
+import io.quorate.etcd.internal.rpc.WatchCreateRequest;
+import io.quorate.etcd.internal.rpc.WatchRequest;
+import io.quorate.etcd.internal.rpc.WatchResponse;
 import org.jspecify.annotations.Nullable;
 
 /**

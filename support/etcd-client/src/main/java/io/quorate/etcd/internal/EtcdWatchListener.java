@@ -1,6 +1,6 @@
 package io.quorate.etcd.internal;
 
-import io.quorate.etcd.rpc.Event;
+import io.quorate.etcd.internal.rpc.Event;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.quorate.etcd.internal;
 
-import io.quorate.etcd.rpc.AuthGrpc;
-import io.quorate.etcd.rpc.AuthenticateRequest;
+import io.quorate.etcd.internal.rpc.AuthGrpc;
+import io.quorate.etcd.internal.rpc.AuthenticateRequest;
 import io.quorate.internal.files.Secrets;
 import io.quorate.internal.libraries.Thrown;
 import java.io.IOException;

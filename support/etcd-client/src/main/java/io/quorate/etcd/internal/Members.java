@@ -1,6 +1,6 @@
 package io.quorate.etcd.internal;
 
-import io.quorate.etcd.rpc.MemberListResponse;
+import io.quorate.etcd.internal.rpc.MemberListResponse;
 import io.quorate.internal.net.Hosts;
 import java.util.ArrayList;
 import java.util.Collection;

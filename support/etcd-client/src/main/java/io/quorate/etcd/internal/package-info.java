@@ -1,4 +1,4 @@
-/** A small client for etcd. The generated messages are in {@code io.quorate.etcd.rpc}. */
+/** A small client for etcd. The generated messages are in {@code io.quorate.etcd.internal.rpc}. */
 @NullMarked
 package io.quorate.etcd.internal;
 

@@ -1,10 +1,10 @@
 package io.quorate.etcd.internal;
 
 import com.google.protobuf.ByteString;
-import io.quorate.etcd.rpc.KVGrpc;
-import io.quorate.etcd.rpc.PutRequest;
-import io.quorate.etcd.rpc.PutResponse;
-import io.quorate.etcd.rpc.RangeRequest;
+import io.quorate.etcd.internal.rpc.KVGrpc;
+import io.quorate.etcd.internal.rpc.PutRequest;
+import io.quorate.etcd.internal.rpc.PutResponse;
+import io.quorate.etcd.internal.rpc.RangeRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

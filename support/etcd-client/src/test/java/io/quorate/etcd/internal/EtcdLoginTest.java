@@ -12,12 +12,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.etcd.rpc.KVGrpc;
-import io.quorate.etcd.rpc.RangeRequest;
+import io.quorate.etcd.internal.rpc.KVGrpc;
+import io.quorate.etcd.internal.rpc.RangeRequest;
 import io.quorate.internal.net.Hosts;
 import io.quorate.testkit.internal.Poll;
-import io.quorate.testkit.server.EtcdServers;
-import io.quorate.testkit.server.ServerGroup;
+import io.quorate.testkit.internal.server.EtcdServers;
+import io.quorate.testkit.internal.server.ServerGroup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

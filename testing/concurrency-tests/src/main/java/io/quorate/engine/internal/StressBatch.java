@@ -11,7 +11,7 @@ import io.quorate.engine.internal.slot.StillEnv;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.OperationKind;
-import io.quorate.testkit.TestReply;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;

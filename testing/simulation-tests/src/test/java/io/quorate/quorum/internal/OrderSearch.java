@@ -5,7 +5,7 @@ import io.quorate.quorum.internal.ModelOperation.Kind;
 import io.quorate.testkit.check.History;
 import io.quorate.testkit.check.Operation;
 import io.quorate.testkit.check.Violation;
-import io.quorate.testkit.check.ZoneChecker;
+import io.quorate.testkit.check.internal.ZoneChecker;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -233,7 +233,7 @@ final class AtomicBugs {
                     in(
                             "SimulatedStore",
                             "answer(stored, reply);",
-                            "if (io.quorate.ring.AtomicNames.isPromise(key)) { reply.complete(); } else { answer(stored, reply); }")),
+                            "if (io.quorate.ring.internal.AtomicNames.isPromise(key)) { reply.complete(); } else { answer(stored, reply); }")),
             bug(
                     "REBUILD_SKIPS_PROMISES",
                     script(AtomicScriptsTest.class, "shouldKeepAPromiseWhenAStoreIsRebuilt"),
@@ -420,7 +420,7 @@ final class AtomicBugs {
         return in(
                 "StorePull",
                 "StoreTally.run(entries,",
-                "StoreTally.run(entries.stream().filter(entry -> !io.quorate.ring.AtomicNames.isPromise(entry.key())"
+                "StoreTally.run(entries.stream().filter(entry -> !io.quorate.ring.internal.AtomicNames.isPromise(entry.key())"
                         + " || !puller.getClass().getPackageName().endsWith(\"" + pullerPackage + "\")).toList(),");
     }
 }

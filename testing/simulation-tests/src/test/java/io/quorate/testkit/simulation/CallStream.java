@@ -3,7 +3,7 @@ package io.quorate.testkit.simulation;
 import static io.quorate.testkit.simulation.LoadedCluster.SECOND;
 
 import io.quorate.engine.internal.EngineConfig;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.testkit.simulation.LoadedCluster.Job;
 import java.util.Locale;
 

@@ -3,7 +3,7 @@ package io.quorate.testkit.simulation;
 import static io.quorate.testkit.simulation.LoadedCluster.MS;
 import static io.quorate.testkit.simulation.LoadedCluster.SECOND;
 
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;

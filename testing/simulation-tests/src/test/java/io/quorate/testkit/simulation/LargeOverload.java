@@ -2,7 +2,7 @@ package io.quorate.testkit.simulation;
 
 import static io.quorate.testkit.simulation.LoadedCluster.SECOND;
 
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.testkit.simulation.LoadedCluster.Job;
 import io.quorate.testkit.simulation.LoadedCluster.Result;
 import io.quorate.transport.internal.frame.FrameFormat;

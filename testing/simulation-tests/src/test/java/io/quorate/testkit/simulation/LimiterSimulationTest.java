@@ -19,7 +19,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Verdict;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.validation.KeyValuePolicy;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -15,7 +15,7 @@ import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Ttl;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;

@@ -17,7 +17,7 @@ import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.quorum.internal.atomic.Verdict;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.transport.AtomicStates;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.Version;

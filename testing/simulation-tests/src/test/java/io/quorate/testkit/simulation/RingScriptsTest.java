@@ -13,7 +13,7 @@ import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.testkit.FakeEnv;
-import io.quorate.testkit.FakeTransport;
+import io.quorate.testkit.internal.FakeTransport;
 import io.quorate.transport.ReplicaRequest;
 import java.time.Duration;
 import java.util.List;

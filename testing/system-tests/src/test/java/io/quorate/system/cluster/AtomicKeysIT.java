@@ -4,7 +4,7 @@ import io.quorate.QuorateClient;
 import io.quorate.quorum.Consistency;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import io.quorate.cli.Cli;
 import io.quorate.cli.Program;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.quorate.OperationCallback;
 import io.quorate.QuorateClient;
 import io.quorate.engine.OperationView;
 import io.quorate.error.OperationCancelledException;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

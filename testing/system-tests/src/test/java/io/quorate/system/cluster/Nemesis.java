@@ -2,7 +2,7 @@ package io.quorate.system.cluster;
 
 import io.quorate.cli.Program;
 import io.quorate.system.NodeProcesses;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorate.system.cluster;
 
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;

@@ -1,6 +1,5 @@
 package io.quorate.system.cluster;
 
-import io.quorate.node.DiskEngines;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
@@ -9,8 +8,9 @@ import io.quorate.node.ReplySink;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
+import io.quorate.node.internal.DiskEngines;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.system.NumberedKeys;
-import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;

@@ -139,8 +139,8 @@ class DashboardTest {
 
     @Test
     void shouldShowItsLatencyWhenNodesCountAKindOfRequest() throws IOException {
-        final String source =
-                Files.readString(Project.file("server/node-metrics/src/main/java/io/quorate/monitor/internal/NodeMeters.java"));
+        final String source = Files.readString(
+                Project.file("server/node-metrics/src/main/java/io/quorate/monitor/internal/NodeMeters.java"));
         final List<String> kinds = firstGroups(
                 "\"(\\w+)\"", firstGroups("KINDS = \\{([^}]+)", source).get(0));
         final String shown =

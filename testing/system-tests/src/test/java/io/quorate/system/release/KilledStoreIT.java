@@ -3,7 +3,7 @@ package io.quorate.system.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.io.BufferedReader;
 import java.io.File;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package io.quorate.system.release;
 
-import io.quorate.node.DiskEngines;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
@@ -8,6 +7,7 @@ import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
+import io.quorate.node.internal.DiskEngines;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaRequest;

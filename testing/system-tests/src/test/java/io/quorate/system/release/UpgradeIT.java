@@ -13,7 +13,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.error.UnsupportedException;
 import io.quorate.quorum.Consistency;
 import io.quorate.redis.internal.TestRedis;
-import io.quorate.ring.AtomicNames;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
 import io.quorate.testkit.check.Operation.End;

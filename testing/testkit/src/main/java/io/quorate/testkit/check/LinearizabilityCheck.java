@@ -1,5 +1,8 @@
 package io.quorate.testkit.check;
 
+import io.quorate.testkit.check.internal.SearchChecker;
+import io.quorate.testkit.check.internal.VersionOrderChecker;
+import io.quorate.testkit.check.internal.ZoneChecker;
 import java.util.List;
 
 /**

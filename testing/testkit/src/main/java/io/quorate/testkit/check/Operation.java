@@ -95,18 +95,6 @@ public record Operation(
         return endNs() < other.invokedNs;
     }
 
-    /**
-     * {@return a name for the state that this operation wrote or found, equal for a write and the gets that found it; null for the state
-     * before the first write}
-     */
-    @Nullable
-    String stateName() {
-        if (value != null) {
-            return "value " + value;
-        }
-        return version == null ? null : "tombstone " + version;
-    }
-
     @Override
     public String toString() {
         final StringBuilder text = new StringBuilder(96)

@@ -1,6 +1,8 @@
 package io.quorate.testkit.check;
 
 import io.quorate.testkit.check.Violation.Rule;
+import io.quorate.testkit.check.internal.SearchChecker;
+import io.quorate.testkit.check.internal.ZoneChecker;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.ring.AtomicNames;
-import io.quorate.testkit.CallEnd;
-import io.quorate.testkit.TestReply;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.CallEnd;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaListener;

@@ -1,6 +1,7 @@
 package io.quorate.testkit.contract;
 
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.testkit.contract.internal.ContractNodes;
 import io.quorate.transport.Transport;
 
 /**

@@ -8,8 +8,8 @@ import io.quorate.testkit.TestRequest;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import org.junit.jupiter.api.Test;
 
 /** The part of the transport contract about requests that a node refuses. */

@@ -1,8 +1,8 @@
 package io.quorate.testkit.contract;
 
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.testkit.CallEnd;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.CallEnd;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.transport.Transport;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;

@@ -2,10 +2,10 @@ package io.quorate.testkit.simulation;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RepairScope;
-import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.AtomicOperation;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,12 +2,12 @@ package io.quorate.testkit.simulation;
 
 import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingSnapshot;
-import io.quorate.testkit.SeededRandom;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.ring.internal.AtomicNames;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.testkit.simulation;
 
 import io.quorate.quorum.Consistency;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.quorate.testkit.simulation;
 
 import io.quorate.engine.internal.atomic.HostName;
-import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.TestReply;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

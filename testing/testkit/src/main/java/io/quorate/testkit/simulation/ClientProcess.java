@@ -9,7 +9,7 @@ import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.QuorumEngine;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Counter;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.validation.KeyValuePolicy;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.quorate.testkit.simulation;
 import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
-import io.quorate.testkit.TestReply;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.ReplicaReply;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,6 +1,6 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;

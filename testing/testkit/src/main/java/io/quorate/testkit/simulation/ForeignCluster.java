@@ -2,15 +2,15 @@ package io.quorate.testkit.simulation;
 
 import io.quorate.node.NodeReply;
 import io.quorate.node.PeerCall;
-import io.quorate.node.PeerNetwork;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
 import io.quorate.node.StoreSync;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.ring.Standing;
 import io.quorate.testkit.TestRequest;
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -4,13 +4,13 @@ import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.PeerCall;
-import io.quorate.node.PeerNetwork;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
 import io.quorate.node.StoreSync;
 import io.quorate.node.SyncOptions;
-import io.quorate.testkit.TestReply;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.ReplicaListener;
 import org.jspecify.annotations.Nullable;
 

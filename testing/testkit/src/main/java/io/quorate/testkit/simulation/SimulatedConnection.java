@@ -1,8 +1,8 @@
 package io.quorate.testkit.simulation;
 
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;

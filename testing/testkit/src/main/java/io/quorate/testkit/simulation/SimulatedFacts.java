@@ -1,7 +1,7 @@
 package io.quorate.testkit.simulation;
 
 import io.quorate.node.StoreFacts;
-import io.quorate.node.StoreOrigin;
+import io.quorate.node.internal.StoreOrigin;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

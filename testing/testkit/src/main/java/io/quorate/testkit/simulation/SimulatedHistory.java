@@ -1,9 +1,9 @@
 package io.quorate.testkit.simulation;
 
 import io.quorate.node.ClusterHistory;
-import io.quorate.node.HistoryRecord;
-import io.quorate.node.HistorySource;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.node.internal.HistoryRecord;
+import io.quorate.node.internal.HistorySource;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.List;
 
 /** The cluster history that the ring source keeps. Threads: the simulation thread. */

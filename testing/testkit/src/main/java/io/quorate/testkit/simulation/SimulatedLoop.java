@@ -1,6 +1,6 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.thread.internal.Ownership;
 import io.quorate.transport.internal.LentLoop;
 import java.util.ArrayDeque;

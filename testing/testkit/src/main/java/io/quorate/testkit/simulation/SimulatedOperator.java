@@ -1,9 +1,9 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.HistoryRecord;
-import io.quorate.node.StoreOrigin;
+import io.quorate.node.internal.HistoryRecord;
+import io.quorate.node.internal.StoreOrigin;
 import io.quorate.ring.RingState;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

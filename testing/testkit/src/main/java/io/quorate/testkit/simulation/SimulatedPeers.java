@@ -4,7 +4,7 @@ import io.quorate.node.ClusterHistory;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
-import io.quorate.node.PeerNetwork;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.ring.StoreRecord;
 import java.util.ArrayList;
 import java.util.List;

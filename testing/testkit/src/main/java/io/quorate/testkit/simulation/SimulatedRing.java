@@ -1,10 +1,10 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.MemberChange;
+import io.quorate.node.internal.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingState;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.quorate.testkit.simulation;
 
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.StorageEngine;
-import io.quorate.node.StoreOrigin;
+import io.quorate.node.internal.StoreOrigin;
 import io.quorate.version.Version;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.version.Version;
 import java.util.Map;
 import java.util.PriorityQueue;

@@ -4,7 +4,7 @@ import io.quorate.engine.Replication;
 import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.RingConfig;
-import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;

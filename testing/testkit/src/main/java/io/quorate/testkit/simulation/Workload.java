@@ -1,7 +1,7 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.Operation;
+import io.quorate.testkit.internal.SeededRandom;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

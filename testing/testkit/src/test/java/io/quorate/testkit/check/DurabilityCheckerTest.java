@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Violation.Rule;
+import io.quorate.testkit.check.internal.DurabilityChecker;
 import io.quorate.version.Version;
 import java.util.Arrays;
 import java.util.List;

@@ -15,6 +15,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
 import io.quorate.testkit.check.Violation.Rule;
+import io.quorate.testkit.check.internal.VersionOrderChecker;
+import io.quorate.testkit.check.internal.ZoneChecker;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -3,9 +3,9 @@ package io.quorate.testkit.check;
 import static io.quorate.testkit.check.Histories.KEY;
 import static io.quorate.testkit.check.Histories.version;
 
-import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;

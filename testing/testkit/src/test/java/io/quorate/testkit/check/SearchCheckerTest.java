@@ -13,11 +13,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
-import io.quorate.testkit.check.SearchChecker.Verdict;
 import io.quorate.testkit.check.Violation.Rule;
+import io.quorate.testkit.check.internal.SearchChecker;
+import io.quorate.testkit.check.internal.SearchChecker.Verdict;
+import io.quorate.testkit.check.internal.ZoneChecker;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.Example;

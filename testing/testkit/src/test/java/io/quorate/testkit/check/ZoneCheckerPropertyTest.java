@@ -4,8 +4,11 @@ import static io.quorate.testkit.check.Histories.KEY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.Operation.End;
+import io.quorate.testkit.check.internal.KeyHistory;
+import io.quorate.testkit.check.internal.VersionOrderChecker;
+import io.quorate.testkit.check.internal.ZoneChecker;
+import io.quorate.testkit.internal.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -88,10 +91,10 @@ class ZoneCheckerPropertyTest {
         for (int i = 0; i < done.length; i++) {
             final Operation next = operations.get(i);
             if (!done[i] && mayBeNext(operations, done, next)) {
-                final boolean fits = next.isWrite() || Objects.equals(next.stateName(), state);
+                final boolean fits = next.isWrite() || Objects.equals(KeyHistory.stateName(next), state);
                 if (fits) {
                     done[i] = true;
-                    final boolean ordered = canBeOrdered(operations, done, next.stateName());
+                    final boolean ordered = canBeOrdered(operations, done, KeyHistory.stateName(next));
                     done[i] = false;
                     if (ordered) {
                         return true;

@@ -2,6 +2,7 @@ package io.quorate.testkit.contract;
 
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.testkit.contract.internal.ContractNodes;
 import io.quorate.transport.Transport;
 import java.util.List;
 import java.util.Map;

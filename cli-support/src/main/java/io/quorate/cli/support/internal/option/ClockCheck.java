@@ -2,7 +2,7 @@ package io.quorate.cli.support.internal.option;
 
 import io.quorate.engine.NodeStatus;
 import io.quorate.server.grpc.internal.calls.NodeReport;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.quorate.cli.support.internal.option;
 
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.transport.redis.RedisSpace;
 import io.quorate.transport.redis.RedisTransportOptions;
-import io.quorate.transport.redis.RedisWatch;
+import io.quorate.transport.redis.internal.RedisSpace;
+import io.quorate.transport.redis.internal.RedisWatch;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -3,7 +3,7 @@ package io.quorate.cli.support.internal.option;
 import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.internal.files.Secrets;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.ring.Seeds;
+import io.quorate.ring.internal.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;

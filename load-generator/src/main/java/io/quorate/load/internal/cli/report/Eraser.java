@@ -6,7 +6,7 @@ import io.quorate.load.internal.cli.session.KeyReader;
 import io.quorate.load.internal.workload.ValueOrigin;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -14,7 +14,7 @@ import io.quorate.load.internal.meet.Meeting;
 import io.quorate.load.internal.merge.Merge;
 import io.quorate.load.internal.recorded.RecordedRun;
 import io.quorate.load.internal.report.RunFolder;
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.quorate.load.internal.engine.LoadPlan;
 import io.quorate.load.internal.failover.TimedCommand;
 import io.quorate.load.internal.live.LiveMetrics;
 import io.quorate.node.internal.metrics.LoadEndpoint;
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

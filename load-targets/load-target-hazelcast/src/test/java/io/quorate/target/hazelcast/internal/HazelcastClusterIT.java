@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
-import io.quorate.testkit.contract.target.TargetCaller;
-import io.quorate.testkit.server.ServerGroup;
-import io.quorate.testkit.server.TargetConfigs;
+import io.quorate.testkit.contract.internal.TargetCaller;
+import io.quorate.testkit.internal.server.ServerGroup;
+import io.quorate.testkit.internal.server.TargetConfigs;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

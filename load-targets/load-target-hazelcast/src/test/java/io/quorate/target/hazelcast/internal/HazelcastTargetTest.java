@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
-import io.quorate.testkit.contract.target.TargetCaller;
-import io.quorate.testkit.server.ServerGroup;
-import io.quorate.testkit.server.TargetConfigs;
-import io.quorate.testkit.server.TestCertificate;
+import io.quorate.testkit.contract.internal.TargetCaller;
+import io.quorate.testkit.internal.server.ServerGroup;
+import io.quorate.testkit.internal.server.TargetConfigs;
+import io.quorate.testkit.internal.server.TestCertificate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.quorate.node.ReplySink;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.validation.KeyText;
+import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Versions;
 import org.jspecify.annotations.Nullable;
 

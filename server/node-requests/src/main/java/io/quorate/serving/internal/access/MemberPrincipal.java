@@ -1,7 +1,7 @@
 package io.quorate.serving.internal.access;
 
-import io.quorate.ring.HostPort;
 import io.quorate.ring.RingState;
+import io.quorate.ring.internal.HostPort;
 import io.quorate.serving.internal.limits.ClientLoad;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

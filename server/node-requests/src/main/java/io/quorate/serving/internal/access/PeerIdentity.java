@@ -1,6 +1,6 @@
 package io.quorate.serving.internal.access;
 
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import java.net.URI;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;

@@ -1,6 +1,6 @@
 package io.quorate.serving.internal.limits;
 
-import io.quorate.node.FileBudget;
+import io.quorate.node.internal.FileBudget;
 
 /**
  * How many connections a node's server may have open. Together they fit into its part of the {@link FileBudget}.

@@ -3,7 +3,7 @@ package io.quorate.serving.internal.limits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.FileBudget;
+import io.quorate.node.internal.FileBudget;
 import org.junit.jupiter.api.Test;
 
 class ConnectionBudgetTest {

@@ -2,7 +2,7 @@ package io.quorate.ringsource.etcd.internal;
 
 import io.quorate.etcd.internal.EtcdOptions;
 import io.quorate.internal.files.Secrets;
-import io.quorate.ring.Seeds;
+import io.quorate.ring.internal.Seeds;
 import io.quorate.url.internal.UrlQuery;
 import java.nio.file.Path;
 import java.util.List;

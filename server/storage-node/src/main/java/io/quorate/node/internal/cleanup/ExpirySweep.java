@@ -2,12 +2,12 @@ package io.quorate.node.internal.cleanup;
 
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerEntry;
-import io.quorate.node.PeerNetwork;
 import io.quorate.node.ReplySink;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.StoreTally;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
 import io.quorate.version.Version;
 import java.util.ArrayList;

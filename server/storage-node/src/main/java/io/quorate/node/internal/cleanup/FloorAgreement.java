@@ -6,7 +6,7 @@ import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.store.LocalStore;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

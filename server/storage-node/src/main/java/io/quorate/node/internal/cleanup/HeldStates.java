@@ -2,9 +2,9 @@ package io.quorate.node.internal.cleanup;
 
 import io.quorate.node.PeerEntry;
 import io.quorate.node.internal.store.PurgeSteps;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.version.Versions;
 import java.util.ArrayList;
 import java.util.Arrays;

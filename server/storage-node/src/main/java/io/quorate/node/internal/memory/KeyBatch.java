@@ -1,8 +1,8 @@
 package io.quorate.node.internal.memory;
 
 import com.dynatrace.hash4j.hashing.Hasher64;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

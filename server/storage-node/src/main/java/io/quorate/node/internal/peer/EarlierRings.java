@@ -14,7 +14,7 @@ import java.util.Set;
  * Judges the rings of peers that have not been restarted with this node's list of members yet. An empty store remembers
  * no ring, so only they can tell it that its list would hide keys.
  *
- * <p><b>Threads.</b> That of the {@link io.quorate.node.PeerNetwork}.
+ * <p><b>Threads.</b> That of the {@link io.quorate.node.internal.PeerNetwork}.
  */
 final class EarlierRings {
     private record Question(HiddenKeys.Served served, Set<String> emptyMembers, int writeQuorum) {}

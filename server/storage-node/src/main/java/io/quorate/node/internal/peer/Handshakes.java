@@ -1,7 +1,7 @@
 package io.quorate.node.internal.peer;
 
 import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerNetwork;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;

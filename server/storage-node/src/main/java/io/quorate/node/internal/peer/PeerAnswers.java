@@ -1,10 +1,10 @@
 package io.quorate.node.internal.peer;
 
-import io.quorate.node.HistoryRecord;
-import io.quorate.node.HistorySource;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerNetwork;
+import io.quorate.node.internal.HistoryRecord;
+import io.quorate.node.internal.HistorySource;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.WriteMarks;

@@ -2,7 +2,7 @@ package io.quorate.node.internal.peer;
 
 import io.quorate.node.ClusterHistory;
 import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerNetwork;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.WriteMarks;

@@ -1,6 +1,6 @@
 package io.quorate.node.internal.pull;
 
-import io.quorate.node.PeerNetwork;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.LocalStore;

@@ -6,10 +6,10 @@ import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
 import io.quorate.node.internal.store.FullShares;
 import io.quorate.node.internal.store.LocalStore;
-import io.quorate.ring.AtomicNames;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.quorate.node.ClockResetStep;
 import io.quorate.node.ClockResetStep.Kind;
 import io.quorate.node.PeerEntry;
 import io.quorate.ring.RingSnapshot;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.quorate.node.internal.ring;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.ServedEpoch;
 import io.quorate.node.StoreFacts;
-import io.quorate.node.StoreOrigin;
+import io.quorate.node.internal.ServedEpoch;
+import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.history.BackupMark;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.ring.ClusterFacts;

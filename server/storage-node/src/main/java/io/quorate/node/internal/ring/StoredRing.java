@@ -1,7 +1,7 @@
 package io.quorate.node.internal.ring;
 
-import io.quorate.node.ServedEpoch;
 import io.quorate.node.StoreFacts;
+import io.quorate.node.internal.ServedEpoch;
 import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
 import java.nio.ByteBuffer;

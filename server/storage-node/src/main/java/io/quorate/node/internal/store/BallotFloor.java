@@ -4,7 +4,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.ring.KeyHash;
 import io.quorate.time.Env;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 

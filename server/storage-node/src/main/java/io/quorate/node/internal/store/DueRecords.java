@@ -1,10 +1,10 @@
 package io.quorate.node.internal.store;
 
 import io.quorate.node.PeerEntry;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.concurrent.atomic.LongAccumulator;
 
 /**

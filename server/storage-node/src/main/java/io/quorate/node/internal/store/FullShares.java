@@ -2,7 +2,7 @@ package io.quorate.node.internal.store;
 
 import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
-import io.quorate.ring.AtomicNames;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.internal.fields.ShareMarks;

@@ -8,7 +8,7 @@ import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
-import io.quorate.ring.AtomicNames;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;

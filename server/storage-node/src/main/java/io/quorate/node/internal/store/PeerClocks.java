@@ -5,7 +5,7 @@ import io.quorate.time.Env;
 import io.quorate.transport.RefusalSink;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;

@@ -2,7 +2,7 @@ package io.quorate.node.internal.store;
 
 import io.quorate.node.PeerEntry;
 import io.quorate.node.Reserve;
-import io.quorate.ring.AtomicNames;
+import io.quorate.ring.internal.AtomicNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -4,11 +4,11 @@ import io.quorate.node.ClusterHistory;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
-import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingState;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.function.LongSupplier;
 
 /**

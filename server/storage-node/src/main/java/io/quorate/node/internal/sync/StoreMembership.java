@@ -1,10 +1,10 @@
 package io.quorate.node.internal.sync;
 
 import io.quorate.node.ClusterHistory;
-import io.quorate.node.HistoryRecord;
-import io.quorate.node.HistorySource;
 import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerNetwork;
+import io.quorate.node.internal.HistoryRecord;
+import io.quorate.node.internal.HistorySource;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
@@ -179,7 +179,7 @@ final class StoreMembership {
 
     /**
      * Whether the ring expects keys that the store has never got. Without a ring source, the operator changes the
-     * members by hand, and {@link io.quorate.node.ServedEpoch} has checked the list before the start.
+     * members by hand, and {@link io.quorate.node.internal.ServedEpoch} has checked the list before the start.
      */
     boolean isMisplaced() {
         return source != null && !nodeRing.hasKeysFor(nodeRing.state());

@@ -11,12 +11,12 @@ import static io.quorate.node.internal.sync.SyncState.SALVAGING;
 import static io.quorate.node.internal.sync.SyncState.VOTING;
 
 import io.quorate.node.ClusterHistory;
-import io.quorate.node.HistorySource;
 import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerNetwork;
 import io.quorate.node.RepairScope;
 import io.quorate.node.RepairState;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.HistorySource;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;

@@ -1,6 +1,6 @@
 package io.quorate.node.internal.sync;
 
-import io.quorate.node.PeerNetwork;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.peer.Peers;
 import java.util.Objects;

@@ -2,9 +2,9 @@ package io.quorate.node.internal.upkeep;
 
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerEntry;
-import io.quorate.node.PeerNetwork;
 import io.quorate.node.RingPlace;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.Range;

@@ -1,6 +1,6 @@
 package io.quorate.node.internal.upkeep;
 
-import io.quorate.node.PeerNetwork;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.pull.ComparisonOwner;
 import io.quorate.node.internal.pull.RepairTally;

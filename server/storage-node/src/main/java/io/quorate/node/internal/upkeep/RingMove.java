@@ -1,7 +1,7 @@
 package io.quorate.node.internal.upkeep;
 
-import io.quorate.node.PeerNetwork;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.peer.PeerRequest;

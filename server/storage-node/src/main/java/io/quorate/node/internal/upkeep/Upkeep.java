@@ -1,9 +1,9 @@
 package io.quorate.node.internal.upkeep;
 
-import io.quorate.node.PeerNetwork;
 import io.quorate.node.RepairScope;
 import io.quorate.node.RepairState;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.cleanup.Cleanup;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;

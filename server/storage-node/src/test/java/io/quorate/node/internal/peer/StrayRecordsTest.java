@@ -12,7 +12,7 @@ import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.SystemEnv;
-import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;

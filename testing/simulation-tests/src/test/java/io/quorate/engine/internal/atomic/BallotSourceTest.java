@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.testkit.FakeEnv;
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
+import io.quorate.testkit.contract.internal.TargetCaller;
 import io.quorate.testkit.internal.Poll;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,7 @@ final class ContractLoad {
     private volatile boolean stopped;
 
     ContractLoad(final Target target, final Duration timeout) {
-        this.longestNs = timeout.plus(TargetContract.MARGIN).toNanos();
+        this.longestNs = timeout.plus(TargetCaller.MARGIN).toNanos();
         for (int i = 0; i < IN_FLIGHT; i++) {
             lanes.add(new Lane(target, i));
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
+import io.quorate.testkit.contract.internal.TargetCaller;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -34,7 +35,7 @@ final class CounterCaller implements Target.Completion {
     CounterCaller(final Target target, final byte[] key, final Duration timeout) {
         this.call = target.newCall(this);
         this.key = key.clone();
-        this.longestMs = timeout.plus(TargetContract.MARGIN).toMillis();
+        this.longestMs = timeout.plus(TargetCaller.MARGIN).toMillis();
     }
 
     CounterCaller get() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
+import io.quorate.testkit.contract.internal.TargetCaller;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -32,7 +33,7 @@ final class DocumentCaller implements Target.Completion {
     DocumentCaller(final Target target, final byte[] key, final Duration timeout) {
         this.call = target.newCall(this);
         this.key = key.clone();
-        this.longestMs = timeout.plus(TargetContract.MARGIN).toMillis();
+        this.longestMs = timeout.plus(TargetCaller.MARGIN).toMillis();
     }
 
     /** Puts a text before the value, where a target may look for changes. */

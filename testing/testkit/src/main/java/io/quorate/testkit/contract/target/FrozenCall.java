@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
+import io.quorate.testkit.contract.internal.TargetCaller;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -32,7 +33,7 @@ final class FrozenCall implements Target.Completion {
         assertEquals(Outcome.ABSENT.toString(), end);
         assertTrue(endNs - resumedNs >= 0, "an operation has ended while the server was frozen");
         assertTrue(
-                endNs - resumedNs < TargetContract.MARGIN.toNanos(),
+                endNs - resumedNs < TargetCaller.MARGIN.toNanos(),
                 () -> "an operation has ended only " + TimeUnit.NANOSECONDS.toMillis(endNs - resumedNs)
                         + " ms after the server resumed");
     }

@@ -17,6 +17,7 @@ import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
 import io.quorate.target.TargetProvider;
+import io.quorate.testkit.contract.internal.TargetCaller;
 import io.quorate.testkit.contract.target.CounterCaller.Count;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,9 +49,6 @@ import org.junit.jupiter.api.TestInstance;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class TargetContract {
-
-    /** How much later than its deadline an operation may end, on a busy machine. */
-    static final Duration MARGIN = Duration.ofSeconds(10);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
@@ -464,7 +462,9 @@ public abstract class TargetContract {
         final TargetException error = assertThrows(TargetException.class, target::connect);
 
         assertTrue(
-                System.nanoTime() - startNs < SHORT_CONNECT_TIMEOUT.plus(MARGIN).toNanos(), "it took too long");
+                System.nanoTime() - startNs
+                        < SHORT_CONNECT_TIMEOUT.plus(TargetCaller.MARGIN).toNanos(),
+                "it took too long");
         assertTrue(String.valueOf(error.getMessage()).contains(nobody), error.getMessage());
     }
 

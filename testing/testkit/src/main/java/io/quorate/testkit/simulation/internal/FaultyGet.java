@@ -5,7 +5,7 @@ import io.quorate.quorum.internal.GetMachine;
 import io.quorate.quorum.internal.Held;
 import io.quorate.quorum.internal.OperationState;
 import io.quorate.quorum.internal.QuorumMachine;
-import io.quorate.testkit.TestReply;
+import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;

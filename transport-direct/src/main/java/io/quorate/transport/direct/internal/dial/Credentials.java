@@ -3,7 +3,7 @@ package io.quorate.transport.direct.internal.dial;
 import io.quorate.internal.files.Identity;
 import io.quorate.internal.tls.TlsFiles;
 import io.quorate.internal.tls.TokenFile;
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import io.quorate.transport.direct.DirectTls;
 import java.io.IOException;
 import java.net.Socket;

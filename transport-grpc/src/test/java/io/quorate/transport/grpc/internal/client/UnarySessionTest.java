@@ -8,7 +8,7 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.MethodDescriptor;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.testkit.RecordingListener;
+import io.quorate.testkit.internal.RecordingListener;
 import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;

@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
-import io.quorate.node.PeerNetwork;
+import io.quorate.node.internal.PeerNetwork;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.proto.v1.ScanResponse;
 import io.quorate.ring.NodeDescriptor;
@@ -114,7 +114,8 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         }
         final ManagedChannel channel;
         try {
-            channel = channels.computeIfAbsent(member, name -> Channels.of(transport).open(node, true, () -> {}));
+            channel = channels.computeIfAbsent(
+                    member, name -> Channels.of(transport).open(node, true, () -> {}));
         } catch (final RuntimeException | LinkageError e) {
             callback.onFailure("cannot be dialled: " + Causes.ofThrown(e));
             return;

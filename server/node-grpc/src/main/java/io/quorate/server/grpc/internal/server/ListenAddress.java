@@ -1,7 +1,7 @@
 package io.quorate.server.grpc.internal.server;
 
 import io.quorate.internal.net.PeerText;
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

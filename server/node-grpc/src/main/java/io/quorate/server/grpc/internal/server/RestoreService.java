@@ -7,7 +7,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RecordImport;
 import io.quorate.node.StorageNode;
-import io.quorate.node.StoreOrigin;
+import io.quorate.node.internal.StoreOrigin;
 import io.quorate.proto.v1.DescribeRequest;
 import io.quorate.proto.v1.DescribeResponse;
 import io.quorate.proto.v1.ImportRequest;

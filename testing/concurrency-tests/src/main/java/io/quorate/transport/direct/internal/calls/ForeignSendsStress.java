@@ -2,8 +2,8 @@ package io.quorate.transport.direct.internal.calls;
 
 import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 
-import io.quorate.testkit.RecordingListener;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.RecordingListener;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;

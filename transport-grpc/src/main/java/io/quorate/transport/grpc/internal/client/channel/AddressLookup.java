@@ -1,7 +1,7 @@
 package io.quorate.transport.grpc.internal.client.channel;
 
 import io.quorate.internal.net.Hosts;
-import io.quorate.ring.HostPort;
+import io.quorate.ring.internal.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.util.AttributeKey;
-import io.quorate.node.FileBudget;
+import io.quorate.node.internal.FileBudget;
 import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.serving.internal.access.PeerIdentity;
 import io.quorate.serving.internal.limits.AddressLimits;

@@ -1,5 +1,0 @@
-/** Servers of others as processes of a test. */
-@NullMarked
-package io.quorate.testkit.server;
-
-import org.jspecify.annotations.NullMarked;
