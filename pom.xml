@@ -73,6 +73,7 @@
     <module>load-generator</module>
     <module>cli</module>
     <module>benchmarks</module>
+    <module>comparisons</module>
     <module>testing/system-tests</module>
     <module>testing/simulation-tests</module>
   </modules>

@@ -14,7 +14,7 @@ LINK = re.compile(r"\[([^\]]+)\]\(([^)#:]+)\)")
 project = html_title = "Quorate"
 root_doc = "README"
 extensions = ["myst_parser"]
-include_patterns = ["*.md", "docs/**.md", "proto/*.md", "benchmarks/*.md", "samples/*/README.md", JAVADOC_PAGE + ".md"]
+include_patterns = ["*.md", "docs/**.md", "proto/*.md", "benchmarks/*.md", "comparisons/*.md", "samples/*/README.md", JAVADOC_PAGE + ".md"]
 exclude_patterns = [".git", "runs", "target", "**/target", "**/src"]
 myst_heading_anchors = 6
 highlight_language = "text"

@@ -1,9 +1,9 @@
 package io.quorate;
 
-import io.quorate.bench.Keys;
-import io.quorate.bench.RandomOrder;
-import io.quorate.bench.ShortOperation;
-import io.quorate.bench.Values;
+import io.quorate.bench.internal.Keys;
+import io.quorate.bench.internal.RandomOrder;
+import io.quorate.bench.internal.ShortOperation;
+import io.quorate.bench.internal.Values;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.version.Version;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.TearDown;
  * <p>Measured: the blocking API on 2^8 keys of 16 bytes with values of {@link #valueBytes}, against three memory engines in this JVM.
  * {@code repeatedWrite} is one round trip. In {@code firstWrite} the client has not written the key lately, so it prepares
  * first: it cycles through more keys than a client remembers. The baselines are plain operations. Not measured: syncs and
- * contention; see {@code benchmarks/figures atomic}.
+ * contention; see {@code comparisons/figures atomic}.
  */
 @State(Scope.Thread)
 public class AtomicKeysBenchmark extends ShortOperation {

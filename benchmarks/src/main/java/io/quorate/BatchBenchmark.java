@@ -1,7 +1,7 @@
 package io.quorate;
 
-import io.quorate.bench.ShortOperation;
-import io.quorate.bench.Values;
+import io.quorate.bench.internal.ShortOperation;
+import io.quorate.bench.internal.Values;
 import io.quorate.call.internal.ViewCopy;
 import io.quorate.engine.OperationView;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.quorate;
 
-import io.quorate.bench.Keys;
-import io.quorate.bench.RandomOrder;
-import io.quorate.bench.ShortOperation;
-import io.quorate.bench.Values;
+import io.quorate.bench.internal.Keys;
+import io.quorate.bench.internal.RandomOrder;
+import io.quorate.bench.internal.ShortOperation;
+import io.quorate.bench.internal.Values;
 import io.quorate.call.internal.ViewCopy;
 import io.quorate.engine.OperationView;
 import io.quorate.transport.inprocess.EmbeddedCluster;

@@ -1,9 +1,9 @@
 package io.quorate;
 
-import io.quorate.bench.Clients;
-import io.quorate.bench.Keys;
-import io.quorate.bench.RandomOrder;
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.Clients;
+import io.quorate.bench.internal.Keys;
+import io.quorate.bench.internal.RandomOrder;
+import io.quorate.bench.internal.ShortOperation;
 import io.quorate.engine.OperationView;
 import java.time.Duration;
 import org.openjdk.jmh.annotations.Benchmark;

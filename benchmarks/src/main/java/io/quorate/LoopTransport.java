@@ -1,6 +1,6 @@
 package io.quorate;
 
-import io.quorate.bench.FixedReply;
+import io.quorate.bench.internal.FixedReply;
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;

@@ -2,9 +2,9 @@ package io.quorate;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.quorate.bench.RandomOrder;
-import io.quorate.bench.ShortOperation;
-import io.quorate.bench.Values;
+import io.quorate.bench.internal.RandomOrder;
+import io.quorate.bench.internal.ShortOperation;
+import io.quorate.bench.internal.Values;
 import io.quorate.near.NearCache;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.quorate;
 
-import io.quorate.bench.Clients;
-import io.quorate.bench.Keys;
-import io.quorate.bench.RandomOrder;
-import io.quorate.bench.ShortOperation;
-import io.quorate.bench.Values;
+import io.quorate.bench.internal.Clients;
+import io.quorate.bench.internal.Keys;
+import io.quorate.bench.internal.RandomOrder;
+import io.quorate.bench.internal.ShortOperation;
+import io.quorate.bench.internal.Values;
 import io.quorate.quorum.ReadFanOut;
 import java.util.List;
 import java.util.stream.IntStream;

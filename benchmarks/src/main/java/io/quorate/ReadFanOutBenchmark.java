@@ -1,9 +1,9 @@
 package io.quorate;
 
-import io.quorate.bench.Clients;
-import io.quorate.bench.Keys;
-import io.quorate.bench.RandomOrder;
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.Clients;
+import io.quorate.bench.internal.Keys;
+import io.quorate.bench.internal.RandomOrder;
+import io.quorate.bench.internal.ShortOperation;
 import io.quorate.engine.OperationView;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.transport.inprocess.EmbeddedCluster;
@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.TearDown;
  *
  * <p>Measured: gets of 2^8 keys from three memory engines in this JVM, R = 2. {@code ALL} with small values makes no
  * plan, and is the baseline. The others rank the replicas, set the time of the hedge, and learn from the replies. For
- * large values, one replica sends the value. Not measured: a hedge that is sent; see {@code benchmarks/compare --faults}.
+ * large values, one replica sends the value. Not measured: a hedge that is sent; see {@code comparisons/compare --faults}.
  */
 @State(Scope.Thread)
 public class ReadFanOutBenchmark extends ShortOperation {

@@ -1,5 +1,6 @@
 package io.quorate.bench;
 
+import io.quorate.bench.internal.Usage;
 import java.util.Collection;
 import java.util.List;
 import org.openjdk.jmh.infra.BenchmarkParams;

@@ -1,7 +1,7 @@
 package io.quorate.engine;
 
-import io.quorate.bench.Keys;
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.Keys;
+import io.quorate.bench.internal.ShortOperation;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.ring.NodeDescriptor;

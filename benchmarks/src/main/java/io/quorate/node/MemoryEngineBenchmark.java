@@ -1,8 +1,8 @@
 package io.quorate.node;
 
-import io.quorate.bench.Keys;
-import io.quorate.bench.RandomOrder;
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.Keys;
+import io.quorate.bench.internal.RandomOrder;
+import io.quorate.bench.internal.ShortOperation;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaReply;

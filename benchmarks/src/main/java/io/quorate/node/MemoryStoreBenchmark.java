@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.ShortOperation;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;

@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.ShortOperation;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.serving.internal.requests.ReplyPacker;
 import io.quorate.time.SystemEnv;

@@ -1,8 +1,8 @@
 package io.quorate.quorum;
 
-import io.quorate.bench.FixedReply;
-import io.quorate.bench.RandomOrder;
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.FixedReply;
+import io.quorate.bench.internal.RandomOrder;
+import io.quorate.bench.internal.ShortOperation;
 import io.quorate.quorum.internal.Decision;
 import io.quorate.quorum.internal.Effects;
 import io.quorate.quorum.internal.GetMachine;

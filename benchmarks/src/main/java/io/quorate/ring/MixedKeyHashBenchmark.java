@@ -1,8 +1,8 @@
 package io.quorate.ring;
 
-import io.quorate.bench.Keys;
-import io.quorate.bench.RandomOrder;
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.Keys;
+import io.quorate.bench.internal.RandomOrder;
+import io.quorate.bench.internal.ShortOperation;
 import java.util.SplittableRandom;
 import java.util.zip.CRC32;
 import org.openjdk.jmh.annotations.Benchmark;

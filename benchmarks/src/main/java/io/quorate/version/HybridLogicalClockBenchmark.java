@@ -1,6 +1,6 @@
 package io.quorate.version;
 
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.ShortOperation;
 import io.quorate.version.internal.HybridLogicalClock;
 import java.util.concurrent.atomic.AtomicLong;
 import org.openjdk.jmh.annotations.Benchmark;

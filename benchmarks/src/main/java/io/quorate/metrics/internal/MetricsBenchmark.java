@@ -1,7 +1,7 @@
 package io.quorate.metrics.internal;
 
-import io.quorate.bench.RandomOrder;
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.RandomOrder;
+import io.quorate.bench.internal.ShortOperation;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.Gauges;
 import io.quorate.metrics.OperationKind;

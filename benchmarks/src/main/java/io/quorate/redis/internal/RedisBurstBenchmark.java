@@ -2,8 +2,8 @@ package io.quorate.redis.internal;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.quorate.bench.Keys;
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.Keys;
+import io.quorate.bench.internal.ShortOperation;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;

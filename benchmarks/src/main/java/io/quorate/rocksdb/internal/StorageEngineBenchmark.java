@@ -1,7 +1,7 @@
 package io.quorate.rocksdb.internal;
 
-import io.quorate.bench.Keys;
-import io.quorate.bench.RandomOrder;
+import io.quorate.bench.internal.Keys;
+import io.quorate.bench.internal.RandomOrder;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;

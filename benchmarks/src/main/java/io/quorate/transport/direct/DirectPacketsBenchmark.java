@@ -1,8 +1,8 @@
 package io.quorate.transport.direct;
 
-import io.quorate.bench.FixedReply;
-import io.quorate.bench.Keys;
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.FixedReply;
+import io.quorate.bench.internal.Keys;
+import io.quorate.bench.internal.ShortOperation;
 import io.quorate.node.NodeRequest;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.ReplicaConnection;

@@ -1,12 +1,12 @@
 package io.quorate.transport.direct;
 
-import io.quorate.bench.ClosedLoop;
-import io.quorate.bench.Logs;
-import io.quorate.bench.ShortOperation;
-import io.quorate.bench.Values;
-import io.quorate.transport.grpc.Load;
-import io.quorate.transport.grpc.LoopbackNodes;
-import io.quorate.transport.grpc.QuorateLoop;
+import io.quorate.bench.internal.ClosedLoop;
+import io.quorate.bench.internal.Logs;
+import io.quorate.bench.internal.ShortOperation;
+import io.quorate.bench.internal.Values;
+import io.quorate.bench.internal.nodes.Load;
+import io.quorate.bench.internal.nodes.LoopbackNodes;
+import io.quorate.bench.internal.nodes.QuorateLoop;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -27,7 +27,7 @@ import org.openjdk.jmh.annotations.TearDown;
  * R = W = 2. The three nodes have memory engines and run in this JVM, so {@code gc.alloc.rate.norm} counts the client
  * and the nodes. The next operation begins on the thread that brought the answer.
  *
- * <p>Not measured: response times under load; see {@code quorate run}. {@code benchmarks/compare} has the alternatives.
+ * <p>Not measured: response times under load; see {@code quorate run}. {@code comparisons/compare} has the alternatives.
  */
 @State(Scope.Benchmark)
 public class DirectQuorumBenchmark extends ShortOperation {
@@ -64,7 +64,7 @@ public class DirectQuorumBenchmark extends ShortOperation {
     public void connect() throws IOException, InterruptedException {
         Logs.onlyWarnings();
         nodes = LoopbackNodes.start(NODES);
-        final Load load = Load.of(NODES, valueBytes, false);
+        final Load load = Load.of(NODES, valueBytes);
         load.preload(nodes.addresses(), DirectTransport.create());
         loop = new QuorateLoop(
                 Values.connect(valueBytes, nodes.addresses(), DirectTransport.create()),

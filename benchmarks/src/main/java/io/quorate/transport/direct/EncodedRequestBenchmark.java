@@ -1,6 +1,6 @@
 package io.quorate.transport.direct;
 
-import io.quorate.bench.ShortOperation;
+import io.quorate.bench.internal.ShortOperation;
 import io.quorate.transport.internal.frame.RequestFrameWriter;
 import java.nio.ByteBuffer;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,7 +1,11 @@
 package io.quorate.transport.grpc;
 
-import io.quorate.bench.ClosedLoop;
-import io.quorate.bench.Logs;
+import io.quorate.bench.internal.ClosedLoop;
+import io.quorate.bench.internal.Logs;
+import io.quorate.bench.internal.nodes.Load;
+import io.quorate.bench.internal.nodes.Loops;
+import io.quorate.bench.internal.nodes.NodesProcess;
+import io.quorate.bench.internal.nodes.Side;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -32,7 +36,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>Not measured: response times under load; see {@code quorate run}.
  *
  * <p>Each {@code side} is another client for the same nodes, see {@link Side}. Only the library has a ring, retries, repair, health checks and
- * metrics. For ratios prefer {@code benchmarks/compare}, which measures the same loops in turn.
+ * metrics. For ratios prefer {@code comparisons/compare}, which measures the same loops in turn.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
@@ -70,7 +74,7 @@ public class GrpcQuorumBenchmark {
     public void connect() throws IOException, InterruptedException {
         Logs.onlyWarnings();
         nodes = NodesProcess.start();
-        loops = new Loops(nodes, Load.of(NODES, valueBytes, false), inFlight);
+        loops = new Loops(nodes, Load.of(NODES, valueBytes), inFlight);
         loop = loops.get(Side.parse(side), op);
     }
 

@@ -45,7 +45,9 @@ class AdviceTest {
             named.addAll(matches(OPTION, Files.readString(Project.file("docs/" + page + ".md"))));
         }
         for (final Path source : Project.filesEndingIn(".java")) {
-            if (source.toString().contains("/src/main/") && !source.startsWith(Project.file("benchmarks"))) {
+            if (source.toString().contains("/src/main/")
+                    && !source.startsWith(Project.file("benchmarks"))
+                    && !source.startsWith(Project.file("comparisons"))) {
                 matches(LITERAL, Files.readString(source)).stream()
                         .filter(text -> text.contains(" "))
                         .forEach(text -> named.addAll(matches(OPTION, text)));

@@ -1,5 +1,0 @@
-/** What applications do with a store, measured on Quorate and on Redis Cluster with Jedis and Lettuce. */
-@NullMarked
-package io.quorate.bench.jobs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Offers clients more writes than a slow link carries, and counts those that succeed in time. */
-@NullMarked
-package io.quorate.bench.overload;
-
-import org.jspecify.annotations.NullMarked;

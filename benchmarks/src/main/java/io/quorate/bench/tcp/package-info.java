@@ -1,5 +1,0 @@
-/** Quorum operations over plain TCP: with real storage nodes, and as a minimal exchange. */
-@NullMarked
-package io.quorate.bench.tcp;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,165 @@
+package io.quorate.comparison.internal.figures;
+
+import io.quorate.comparison.internal.figures.Markdown.Column;
+import io.quorate.comparison.internal.jobs.Client;
+import io.quorate.comparison.internal.jobs.Job;
+import io.quorate.comparison.internal.jobs.JobComparison;
+import io.quorate.comparison.internal.jobs.MemoryPerKey;
+import io.quorate.comparison.internal.plot.RatioChart;
+import io.quorate.comparison.internal.results.Row;
+import io.quorate.comparison.internal.rounds.Spread;
+import io.quorate.comparison.internal.rounds.Standing;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The chart and the tables of what applications do. Each load is compared with the Redis client that does it faster. */
+final class JobFigures {
+
+    private static final String QUORATE = Client.QUORATE.title();
+    private static final double MS_PER_SECOND = 1e3;
+
+    private JobFigures() {}
+
+    static String chart(final Row results) {
+        final RatioChart chart = new RatioChart(
+                "Throughput of Quorate, relative to Redis Cluster with its faster Java client",
+                "Left of 1 ×, Quorate is slower. A bar is the median of the rounds, and its line their range."
+                        + " Grey: undecided.");
+        for (final Load load : loads(results)) {
+            final Job job = jobOf(load);
+            chart.add(
+                    load.inFlight() == 1 ? "1 thread" : JobComparison.MANY_THREADS + " threads",
+                    job == Job.CALLBACK_GET ? load.inFlight() + " gets by callbacks" : job.title(),
+                    ratio(load),
+                    standing(load));
+        }
+        return chart.draw();
+    }
+
+    static String throughput(final Row results) {
+        return Markdown.table(
+                loads(results),
+                List.of(
+                        new Column<>("job", load -> jobOf(load).title()),
+                        new Column<>("in flight", load -> Integer.toString(load.inFlight())),
+                        new Column<>("Quorate, per second", load -> Markdown.range(load.spread(QUORATE), "")),
+                        new Column<>("Quorate / Redis Cluster", load -> Markdown.ratio(ratio(load))),
+                        new Column<>("rounds won:lost", load -> standing(load).toString()),
+                        new Column<>("Redis client", JobFigures::fasterRedisClient)));
+    }
+
+    static String onDisk(final Row results) {
+        final List<Map.Entry<String, Load>> rows = new ArrayList<>();
+        loads(results).forEach(load -> rows.add(Map.entry(jobOf(load).title(), load)));
+        Load.in(results, JobComparison.COLD_SECTION)
+                .forEach(load -> rows.add(Map.entry(jobOf(load).title() + ", of ten times the cache", load)));
+        return Markdown.table(
+                rows,
+                List.of(
+                        new Column<>("job", Map.Entry::getKey),
+                        new Column<>(
+                                "threads",
+                                row -> Integer.toString(row.getValue().inFlight())),
+                        new Column<>(
+                                "Quorate, per second",
+                                row -> Markdown.range(row.getValue().spread(QUORATE), "")),
+                        new Column<>("Quorate / synced Redis Cluster", row -> Markdown.ratio(ratio(row.getValue()))),
+                        new Column<>("Redis client", row -> fasterRedisClient(row.getValue()))));
+    }
+
+    static String writes(final Row results) {
+        final String byClock = Client.QUORATE_BY_CLOCK.title();
+        final List<Map.Entry<String, Load>> rows = new ArrayList<>();
+        loads(results).forEach(load -> rows.add(Map.entry("in memory", load)));
+        Load.in(results, JobComparison.DURABLE_SECTION).forEach(load -> rows.add(Map.entry("on disk", load)));
+        return Markdown.table(
+                rows,
+                List.of(
+                        new Column<>("puts", Map.Entry::getKey),
+                        new Column<>(
+                                "threads",
+                                row -> Integer.toString(row.getValue().inFlight())),
+                        new Column<>(
+                                "by default, per second",
+                                row -> Markdown.range(row.getValue().spread(QUORATE), "")),
+                        new Column<>("default / Redis Cluster", row -> Markdown.ratio(ratio(row.getValue()))),
+                        new Column<>(
+                                "clock order / Redis Cluster",
+                                row -> Markdown.ratio(
+                                        row.getValue().ratio(byClock, fasterRedisClient(row.getValue())))),
+                        new Column<>(
+                                "default / clock order",
+                                row -> Markdown.ratio(row.getValue().ratio(QUORATE, byClock)))));
+    }
+
+    static String replicatedWrites(final Row results) {
+        final String waiting = Client.JEDIS_WAITING.title();
+        return Markdown.table(
+                loads(results).stream()
+                        .filter(load -> load.sides().containsKey(waiting))
+                        .toList(),
+                List.of(
+                        new Column<>("job", load -> jobOf(load).title()),
+                        new Column<>("in flight", load -> Integer.toString(load.inFlight())),
+                        new Column<>(
+                                "Quorate / Redis Cluster with `WAIT 1`",
+                                load -> Markdown.ratio(load.ratio(QUORATE, waiting))),
+                        new Column<>("rounds won:lost", load -> load.standing(QUORATE, waiting)
+                                .toString())));
+    }
+
+    static String roundTrips(final Row results) {
+        return Markdown.table(
+                loads(results),
+                List.of(
+                        new Column<>("job", load -> jobOf(load).title()),
+                        new Column<>("Quorate", load -> trips(load, QUORATE)),
+                        new Column<>("Redis Cluster", load -> trips(load, fasterRedisClient(load)))));
+    }
+
+    static String memory(final Row results) {
+        return Markdown.table(
+                results.rows(MemoryPerKey.SECTION),
+                List.of(
+                        new Column<>("bytes per copy of", row -> row.text("op")),
+                        new Column<>("name and value", row -> Markdown.whole(row.number("dataBytes"))),
+                        new Column<>("Quorate", row -> Markdown.whole(row.number("quorateBytes"))),
+                        new Column<>("Redis", row -> Markdown.whole(row.number("redisBytes")))));
+    }
+
+    private static String trips(final Load load, final String side) {
+        final Spread rate = load.spread(side);
+        final Spread ms =
+                new Spread(MS_PER_SECOND / rate.median(), MS_PER_SECOND / rate.max(), MS_PER_SECOND / rate.min());
+        return Markdown.whole(ms.median() / JobComparison.ROUND_TRIP.toMillis()) + " in " + Markdown.range(ms, " ms");
+    }
+
+    private static List<Load> loads(final Row results) {
+        return Load.in(results, JobComparison.SECTION).stream()
+                .sorted(Comparator.comparing(JobFigures::jobOf).thenComparingInt(Load::inFlight))
+                .toList();
+    }
+
+    private static Job jobOf(final Load load) {
+        return Job.valueOf(load.op());
+    }
+
+    private static Spread ratio(final Load load) {
+        return load.ratio(QUORATE, fasterRedisClient(load));
+    }
+
+    private static Standing standing(final Load load) {
+        return load.standing(QUORATE, fasterRedisClient(load));
+    }
+
+    private static String fasterRedisClient(final Load load) {
+        return Stream.of(Client.JEDIS, Client.LETTUCE)
+                .map(Client::title)
+                .filter(load.sides()::containsKey)
+                .max(Comparator.comparingDouble(load::rate))
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,97 @@
+package io.quorate.comparison.internal.jobs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.ClusterPipeline;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.ConnectionPoolConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.Response;
+import redis.clients.jedis.params.SetParams;
+import redis.clients.jedis.util.JedisClusterCRC16;
+
+/** Jedis on Redis Cluster, with a connection to each server for every thread. */
+sealed class JedisStore implements Store permits WaitingJedisStore {
+
+    private static final SetParams SESSION = SetParams.setParams().ex(SESSION_TTL.toSeconds());
+    private static final SetParams LOCK = SetParams.setParams().nx().ex(SHORT_TTL.toSeconds());
+
+    /** Without it, each pipeline starts threads of its own. */
+    private final ExecutorService pipelines = Executors.newCachedThreadPool();
+
+    private final RedisClusterClient redis;
+    private final String countCall;
+    private final String unlock;
+
+    JedisStore(final String seed) {
+        final ConnectionPoolConfig pool = new ConnectionPoolConfig();
+        pool.setMaxTotal(JobComparison.MANY_THREADS);
+        pool.setMaxIdle(JobComparison.MANY_THREADS);
+        redis = RedisClusterClient.builder()
+                .nodes(Set.of(HostAndPort.from(seed)))
+                .poolConfig(pool)
+                .build();
+        countCall = redis.scriptLoad(RedisScripts.COUNT_CALL);
+        unlock = redis.scriptLoad(RedisScripts.UNLOCK);
+    }
+
+    /** Borrows a connection to the primary of a key. */
+    final Connection connectionFor(final String key) {
+        return redis.getConnectionFromSlot(JedisClusterCRC16.getSlot(key));
+    }
+
+    @Override
+    public @Nullable String get(final String key) {
+        return redis.get(key);
+    }
+
+    @Override
+    public List<@Nullable String> getAll(final List<String> keys) {
+        final List<Response<String>> replies = new ArrayList<>(keys.size());
+        try (ClusterPipeline pipeline = redis.pipelined(pipelines)) {
+            keys.forEach(key -> replies.add(pipeline.get(key)));
+        }
+        final List<@Nullable String> values = new ArrayList<>(keys.size());
+        replies.forEach(reply -> values.add(reply.get()));
+        return values;
+    }
+
+    @Override
+    public void put(final String key, final String value) {
+        redis.set(key, value);
+    }
+
+    @Override
+    public void putWithTtl(final String key, final String value) {
+        redis.set(key, value, SESSION);
+    }
+
+    @Override
+    public long countCall(final String key) {
+        return (Long) redis.evalsha(countCall, 1, key);
+    }
+
+    @Override
+    public boolean lockAndUnlock(final String key) {
+        final String owner = RedisScripts.newOwner();
+        return redis.set(key, owner, LOCK) != null && (Long) redis.evalsha(unlock, 1, key, owner) == 1;
+    }
+
+    @Override
+    public Consumer<byte[]> asyncGet(final IntConsumer callback) {
+        throw new UnsupportedOperationException("Jedis has only blocking calls");
+    }
+
+    @Override
+    public void close() {
+        redis.close();
+        pipelines.shutdownNow();
+    }
+}

@@ -1,0 +1,206 @@
+package io.quorate.comparison.internal.jobs;
+
+import com.google.common.io.Closer;
+import io.quorate.comparison.internal.peers.Program;
+import io.quorate.comparison.internal.peers.QuorateNodes;
+import io.quorate.comparison.internal.peers.RedisShards;
+import io.quorate.comparison.internal.peers.Relays;
+import io.quorate.comparison.internal.results.Results;
+import io.quorate.comparison.internal.rounds.Cell;
+import io.quorate.comparison.internal.rounds.Rounds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+
+/** Measures the jobs on Quorate and on Redis Cluster, in turn. One thread uses it. */
+public final class JobComparison {
+
+    /** The section of the results. */
+    public static final String SECTION = "jobs";
+
+    /** The section of the jobs whose keys are ten times what a durable node may cache. */
+    public static final String COLD_SECTION = "coldJobs";
+
+    /** The section of the puts on disk, beside those in memory. */
+    public static final String DURABLE_SECTION = "durableJobs";
+
+    /** The threads of a busy application. */
+    public static final int MANY_THREADS = 32;
+
+    /** What the relays add to each round trip. It is so long that the time for the work hardly counts. */
+    public static final Duration ROUND_TRIP = Duration.ofMillis(20);
+
+    private static final int CALLBACKS_IN_FLIGHT = 128;
+    private static final int KEYS = 100_000;
+    private static final int PUT_KEYS = 10_000;
+    private static final String[] SYNCING_REDIS = {"--appendonly", "yes", "--appendfsync", "always"};
+    private static final int FEW_KEYS = 1_000;
+
+    /** With their names and values, they take ten times {@link #COLD_MEMORY}. */
+    private static final int COLD_KEYS = 800_000;
+
+    private static final String COLD_MEMORY = "--data-memory=16MiB";
+    private static final List<Job> JOBS_ON_KNOWN_KEYS =
+            List.of(Job.GET, Job.PUT, Job.BATCH, Job.PUT_WITH_TTL, Job.RATE_LIMIT, Job.LOCK);
+    private static final Duration WARM_UP_STEP = Duration.ofMillis(500);
+
+    private final Program program;
+    private final Rounds rounds;
+
+    /** Starts nothing yet. */
+    public JobComparison(final Program program, final Rounds rounds) {
+        this.program = program;
+        this.rounds = rounds;
+    }
+
+    /** {@return the throughput of every job, with one thread and with many} */
+    public Results throughput() throws IOException, InterruptedException {
+        try (Closer closer = Closer.create()) {
+            final List<ClientJvm> clients = start(
+                    closer, port -> port, KEYS, Client.QUORATE, Client.JEDIS, Client.LETTUCE, Client.JEDIS_WAITING);
+            final List<Cell<?>> onKnownKeys = new ArrayList<>();
+            final List<Cell<?>> onNewKeys = new ArrayList<>();
+            for (final Job job : Job.values()) {
+                for (final int lanes :
+                        job == Job.CALLBACK_GET ? List.of(CALLBACKS_IN_FLIGHT) : List.of(1, MANY_THREADS)) {
+                    (job == Job.NEW_KEY ? onNewKeys : onKnownKeys).addAll(cells(clients, job, lanes));
+                }
+            }
+            // New keys come last, so that the other jobs all find stores of the same size.
+            return measure(rounds, List.of(onKnownKeys, onNewKeys));
+        }
+    }
+
+    /** {@return the rate of one thread, if each round trip takes {@link #ROUND_TRIP}} */
+    public Results roundTrips() throws IOException, InterruptedException {
+        try (Closer closer = Closer.create()) {
+            final Relays relays = new Relays(ROUND_TRIP.dividedBy(2));
+            closer.register(relays::close);
+            final List<ClientJvm> clients =
+                    start(closer, relays::to, FEW_KEYS, Client.QUORATE, Client.JEDIS, Client.LETTUCE);
+            final List<Cell<?>> cells = new ArrayList<>();
+            for (final Job job : JOBS_ON_KNOWN_KEYS) {
+                cells.addAll(cells(clients, job, 1));
+            }
+            return measure(rounds, List.of(cells));
+        }
+    }
+
+    /** {@return the throughput if all servers sync each write, for keys that fit into a node's memory and for keys that do not} */
+    public Results onDisk() throws IOException, InterruptedException {
+        final Results results = about(rounds);
+        try (Closer closer = Closer.create()) {
+            final List<ClientJvm> clients = startDurable(closer, KEYS, Preload.ALL);
+            final List<Cell<?>> cells = new ArrayList<>();
+            for (final Job job : JOBS_ON_KNOWN_KEYS) {
+                cells.addAll(cells(clients, job, 1));
+                cells.addAll(cells(clients, job, MANY_THREADS));
+            }
+            withSection(results, SECTION, warmAndMeasure(rounds, cells));
+        }
+        try (Closer closer = Closer.create()) {
+            final int keyCount = rounds.equals(Rounds.SMOKE) ? FEW_KEYS : COLD_KEYS;
+            final List<ClientJvm> clients = startDurable(closer, keyCount, Preload.PLAIN_KEYS, COLD_MEMORY);
+            final List<Cell<?>> cells = new ArrayList<>(cells(clients, Job.GET, MANY_THREADS));
+            cells.addAll(cells(clients, Job.PUT, MANY_THREADS));
+            return withSection(results, COLD_SECTION, warmAndMeasure(rounds, cells));
+        }
+    }
+
+    /** {@return the throughput of puts in both orders, in memory and on disk} */
+    public Results writes() throws IOException, InterruptedException {
+        final Results results = about(rounds);
+        for (final boolean isDurable : List.of(false, true)) {
+            try (Closer closer = Closer.create()) {
+                final Path folder = Files.createDirectory(program.newPath("servers"));
+                final QuorateNodes nodes = isDurable
+                        ? QuorateNodes.startDurable(program, folder)
+                        : QuorateNodes.start(program, folder, port -> port);
+                closer.register(nodes::close);
+                final RedisShards shards =
+                        RedisShards.start(folder, port -> port, isDurable ? SYNCING_REDIS : new String[0]);
+                closer.register(shards::close);
+                final List<ClientJvm> clients = List.of(
+                        keep(closer, new ClientJvm(Client.QUORATE, nodes.url(), PUT_KEYS, Preload.PLAIN_KEYS)),
+                        keep(closer, new ClientJvm(Client.QUORATE_BY_CLOCK, nodes.url(), PUT_KEYS, Preload.NOTHING)),
+                        keep(closer, new ClientJvm(Client.JEDIS, shards.seed(), PUT_KEYS, Preload.PLAIN_KEYS)),
+                        keep(closer, new ClientJvm(Client.LETTUCE, shards.seed(), PUT_KEYS, Preload.NOTHING)));
+                final List<Cell<?>> cells = new ArrayList<>(cells(clients, Job.PUT, 1));
+                cells.addAll(cells(clients, Job.PUT, MANY_THREADS));
+                withSection(results, isDurable ? DURABLE_SECTION : SECTION, warmAndMeasure(rounds, cells));
+            }
+        }
+        return results;
+    }
+
+    private List<ClientJvm> startDurable(
+            final Closer closer, final int keyCount, final Preload preload, final String... nodeOptions)
+            throws IOException, InterruptedException {
+        final Path folder = Files.createDirectory(program.newPath("servers"));
+        final QuorateNodes nodes = QuorateNodes.startDurable(program, folder, nodeOptions);
+        closer.register(nodes::close);
+        final RedisShards shards = RedisShards.start(folder, port -> port, SYNCING_REDIS);
+        closer.register(shards::close);
+        return List.of(
+                keep(closer, new ClientJvm(Client.QUORATE, nodes.url(), keyCount, preload)),
+                keep(closer, new ClientJvm(Client.JEDIS, shards.seed(), keyCount, preload)),
+                keep(closer, new ClientJvm(Client.LETTUCE, shards.seed(), keyCount, Preload.NOTHING)));
+    }
+
+    private static ClientJvm keep(final Closer closer, final ClientJvm jvm) {
+        closer.register(jvm::close);
+        return jvm;
+    }
+
+    private List<ClientJvm> start(
+            final Closer closer, final IntUnaryOperator advertised, final int keyCount, final Client... sides)
+            throws IOException, InterruptedException {
+        final Path folder = Files.createDirectory(program.newPath("servers"));
+        final QuorateNodes nodes = QuorateNodes.start(program, folder, advertised);
+        closer.register(nodes::close);
+        final RedisShards shards = RedisShards.start(folder, advertised);
+        closer.register(shards::close);
+        final List<ClientJvm> clients = new ArrayList<>();
+        for (final Client client : sides) {
+            final String address = client == Client.QUORATE ? nodes.url() : shards.seed();
+            clients.add(keep(closer, new ClientJvm(client, address, keyCount, Preload.ALL)));
+        }
+        return clients;
+    }
+
+    private static List<Cell<ClientJvm.Sample>> cells(final List<ClientJvm> clients, final Job job, final int lanes) {
+        return clients.stream()
+                .filter(jvm -> jvm.client().canDo(job))
+                .map(jvm -> jvm.cell(job, lanes))
+                .toList();
+    }
+
+    static Results measure(final Rounds rounds, final List<List<Cell<?>>> groups)
+            throws IOException, InterruptedException {
+        final List<Cell<?>> all = new ArrayList<>();
+        for (final List<Cell<?>> cells : groups) {
+            all.addAll(warmAndMeasure(rounds, cells));
+        }
+        return withSection(about(rounds), SECTION, all);
+    }
+
+    private static List<Cell<?>> warmAndMeasure(final Rounds rounds, final List<Cell<?>> cells)
+            throws IOException, InterruptedException {
+        System.out.println(rounds.warmUp(cells, WARM_UP_STEP));
+        rounds.measure(cells, round -> System.out.println("round " + round));
+        return cells;
+    }
+
+    static Results about(final Rounds rounds) {
+        return new Results().about("rounds", rounds.count()).about("seconds", rounds.seconds());
+    }
+
+    static Results withSection(final Results results, final String name, final List<? extends Cell<?>> cells) {
+        return results.section(
+                name, cells.stream().map(Cell::row).toList(), cells.stream().noneMatch(Cell::hasFailed));
+    }
+}

@@ -1,0 +1,28 @@
+package io.quorate.comparison.internal.jobs;
+
+import org.jspecify.annotations.Nullable;
+
+/** One client of a store that waits for two of three servers. All threads share it. A call that fails throws. */
+interface QuorumStore extends AutoCloseable {
+
+    /** Sees every put that has returned. */
+    @Nullable
+    String get(String key);
+
+    /** The key exists. */
+    void put(String key, String value);
+
+    /** Creates a key, with one winner among rivals. Returns whether the key was absent. */
+    boolean claim(String key, String value);
+
+    /** Takes a lock without waiting, and frees it. Returns whether it got the lock. */
+    boolean lockAndUnlock(String key);
+
+    /** Creates a key for gets and puts. */
+    default void create(final String key, final String value) {
+        put(key, value);
+    }
+
+    @Override
+    void close();
+}

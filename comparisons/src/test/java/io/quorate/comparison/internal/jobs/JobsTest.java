@@ -1,0 +1,106 @@
+package io.quorate.comparison.internal.jobs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.comparison.internal.peers.QuorumServers;
+import io.quorate.comparison.internal.peers.RedisShards;
+import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.internal.server.ServerGroup;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JobsTest {
+
+    private static final int KEYS = 200;
+    private static final String EMBEDDED = "quorate+embedded://?timeout=60s";
+
+    @Test
+    @Tag("slow")
+    void shouldDoEveryJobWhenTheStoreIsQuorate() throws InterruptedException {
+        try (Store store = Client.QUORATE.connect(EMBEDDED)) {
+            assertDoesTheBlockingJobs(Client.QUORATE, store);
+        }
+    }
+
+    @Test
+    @Tag("timed") // the clients have their default timeouts
+    void shouldDoEveryJobWhenTheStoreIsRedisCluster(@TempDir final Path folder) throws Exception {
+        assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
+        try (RedisShards shards = RedisShards.start(folder, port -> port)) {
+            for (final Client client : List.of(Client.JEDIS, Client.LETTUCE, Client.JEDIS_WAITING)) {
+                try (Store store = client.connect(shards.seed())) {
+                    assertDoesTheBlockingJobs(client, store);
+                }
+            }
+            for (int primary = 0; primary < RedisShards.PRIMARIES; primary++) {
+                assertTrue(RedisServers.call(shards.cluster().node(primary), "INFO commandstats")
+                        .contains("cmdstat_wait"));
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldGiveNoRateWhenAnAnswerIsWrong() {
+        try (Store empty = Client.QUORATE.connect(EMBEDDED)) {
+            final JobInputs inputs = new JobInputs(KEYS, Client.QUORATE);
+            for (final Job job : List.of(Job.GET, Job.BATCH, Job.CALLBACK_GET)) {
+                assertThrows(
+                        IllegalStateException.class, () -> Lanes.measure(job, empty, inputs, 2, Duration.ofMillis(1)));
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldDoEveryQuorumJobWhenTheStoreIsQuorate() throws InterruptedException {
+        try (QuorumStore store = QuorumClient.QUORATE.connect(EMBEDDED)) {
+            assertDoesTheQuorumJobs(store);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("full")
+    void shouldDoEveryQuorumJobWhenTheStoreIsZooKeeper(@TempDir final Path folder) throws Exception {
+        try (ServerGroup servers = QuorumServers.zooKeeper(folder);
+                QuorumStore store = QuorumClient.ZOOKEEPER.connect(String.join(",", servers.addresses()))) {
+            assertDoesTheQuorumJobs(store);
+        }
+    }
+
+    private static void assertDoesTheQuorumJobs(final QuorumStore store) throws InterruptedException {
+        final QuorumInputs inputs = new QuorumInputs(store, KEYS);
+        for (final QuorumJob job : QuorumJob.values()) {
+            inputs.run(job, 0, 1);
+        }
+
+        assertFalse(store.claim("claim-1", "rival"));
+        store.put("user-0", "other");
+        assertEquals("other", store.get("user-0"));
+    }
+
+    private static void assertDoesTheBlockingJobs(final Client client, final Store store) throws InterruptedException {
+        final JobInputs inputs = new JobInputs(KEYS, client);
+        inputs.preload(store, Preload.ALL);
+        for (final Job job : Job.values()) {
+            if (job != Job.CALLBACK_GET) {
+                inputs.run(job, store, 0, 1);
+            }
+        }
+        final String key = client.title();
+        assertEquals(1, store.countCall(key + "/calls"));
+        assertEquals(2, store.countCall(key + "/calls"));
+        assertTrue(store.lockAndUnlock(key + "/lock"));
+        assertTrue(store.lockAndUnlock(key + "/lock"));
+        assertEquals(JobInputs.VALUE, store.get("new" + client.ordinal() + "/1"));
+    }
+}
