@@ -1,7 +1,7 @@
 package io.quorate.transport;
 
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.transport.internal.FaultLog;
+import io.quorate.thread.internal.FaultLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

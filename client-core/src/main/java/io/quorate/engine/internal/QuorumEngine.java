@@ -183,7 +183,7 @@ public final class QuorumEngine implements Engine {
         // Operations.
         final long attemptTimeoutNs = config.timing().attemptTimeoutNs();
         final RetryBudget retryBudget = new RetryBudget(metrics, env.nowNs());
-        final ReadPlanner reads = new ReadPlanner(config, env, metrics, overload);
+        final ReadPlanner reads = new ReadPlanner(config, env, metrics, overload.pressure());
         final Admission admission = new Admission(config.policy(), replication);
         this.stamps = new Stamps(env);
         this.feeds = new Feeds(env, topology, replication, metrics, listener);
@@ -201,7 +201,7 @@ public final class QuorumEngine implements Engine {
                 slots,
                 setup,
                 accounting,
-                overload,
+                overload.pressure(),
                 metrics,
                 listener);
         this.start = new OperationStart(
@@ -273,7 +273,7 @@ public final class QuorumEngine implements Engine {
                         watcher,
                         shards,
                         feeds,
-                        overload),
+                        overload.pressure()),
                 start::longestTimeoutNs,
                 shards::onRingChanged);
     }
@@ -309,7 +309,7 @@ public final class QuorumEngine implements Engine {
                 start::noteTimeout,
                 phases,
                 windowSettings(config),
-                overload,
+                overload.pressure(),
                 stamps,
                 shards,
                 feeds,
@@ -609,7 +609,7 @@ public final class QuorumEngine implements Engine {
             return type.cast(batches);
         }
         for (final Object part :
-                List.of(newVersions, feeds, copyReads, watches, rings, overload, atomic.background())) {
+                List.of(newVersions, feeds, copyReads, watches, rings, overload.pressure(), atomic.background())) {
             if (type.isInstance(part)) {
                 return type.cast(part);
             }

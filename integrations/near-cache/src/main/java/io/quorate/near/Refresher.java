@@ -5,7 +5,7 @@ import io.quorate.engine.internal.BackgroundCalls;
 import io.quorate.engine.internal.OpenBatches;
 import io.quorate.engine.internal.feed.Feeds;
 import io.quorate.engine.internal.feed.Refresh;
-import io.quorate.engine.internal.window.Overload;
+import io.quorate.engine.internal.window.ClientPressure;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,7 +88,7 @@ final class Refresher<R> {
 
     /** Null if it rests until a hit asks. */
     private synchronized @Nullable Turn takeTurn() {
-        if (table.isClosed() || calls.engine().part(Overload.class).holdsCallsBack()) {
+        if (table.isClosed() || calls.engine().part(ClientPressure.class).holdsCallsBack()) {
             urgent.clear();
             routine.clear();
         }

@@ -12,7 +12,7 @@ import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.window.AdaptiveLimit;
-import io.quorate.engine.internal.window.Overload;
+import io.quorate.engine.internal.window.ClientPressure;
 import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
@@ -51,7 +51,7 @@ public final class AtomicEngine {
     private final GuardedListener listener;
     private final Stamps stamps;
     private final Feeds feeds;
-    private final Overload overload;
+    private final ClientPressure pressure;
     private final KeyDrivers drivers;
     private final AtomicReference<@Nullable Limiters> limiters = new AtomicReference<>();
 
@@ -67,7 +67,7 @@ public final class AtomicEngine {
             final LongConsumer onTimeout,
             final PhaseStart phases,
             final AdaptiveLimit.Settings settings,
-            final Overload overload,
+            final ClientPressure pressure,
             final Stamps stamps,
             final Shards shards,
             final Feeds feeds,
@@ -84,7 +84,7 @@ public final class AtomicEngine {
         this.listener = listener;
         this.stamps = stamps;
         this.feeds = feeds;
-        this.overload = overload;
+        this.pressure = pressure;
         final BallotSource ballots = new BallotSource(env, stamps);
         this.drivers = new KeyDrivers(
                 env,
@@ -115,8 +115,8 @@ public final class AtomicEngine {
         return drivers.windows.of(size).limit;
     }
 
-    Overload overload() {
-        return overload;
+    ClientPressure pressure() {
+        return pressure;
     }
 
     Feeds feeds() {

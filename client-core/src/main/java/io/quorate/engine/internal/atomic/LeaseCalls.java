@@ -99,7 +99,7 @@ final class LeaseCalls {
 
     /** As {@link #runUrgently}. While the nodes answer late, its phases may need several timeouts, and a retry would only start over. */
     Operation renew(final byte[] key, final Change change, final long limitNs) {
-        if (!engine.overload().isServedSlowly()) {
+        if (!engine.pressure().isServedSlowly()) {
             return runUrgently(key, change, limitNs);
         }
         final Operation renewal =
@@ -114,7 +114,7 @@ final class LeaseCalls {
             if (renewal.hasEnded()) {
                 return;
             }
-            if (!isRunning() || engine.overload().isServedPromptly()) {
+            if (!isRunning() || engine.pressure().isServedPromptly()) {
                 engine.cancel(call);
             } else {
                 cancelOncePrompt(renewal, call, timeoutNs / 4);

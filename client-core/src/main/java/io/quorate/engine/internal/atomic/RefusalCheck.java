@@ -20,7 +20,7 @@ public final class RefusalCheck implements AtomicCall.Handler {
 
     public static void start(
             final AtomicEngine engine, final Allowance allowance, final byte[] counter, final long timeoutNs) {
-        if (!engine.overload().holdsCallsBack()) {
+        if (!engine.pressure().holdsCallsBack()) {
             final RefusalCheck check = new RefusalCheck(allowance);
             final AtomicCall call = engine.change(counter, null, Changes.GET, timeoutNs, check);
             final var unused = check.ended.exceptionally(cancelled -> {

@@ -3,7 +3,7 @@ package io.quorate.engine.internal.node;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.observe.GuardedListener;
-import io.quorate.engine.internal.window.Overload;
+import io.quorate.engine.internal.window.ClientPressure;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.LatencySnapshot;
 import io.quorate.metrics.internal.ClientMetrics;
@@ -46,7 +46,7 @@ public final class Node {
     private final RingWatcher rings;
     private final ReplyReceiver replies;
     private final FeedReceiver feeds;
-    private final Overload overload;
+    private final ClientPressure pressure;
 
     private final NodeHealth health;
     private final NodeRecovery recovery;
@@ -130,7 +130,7 @@ public final class Node {
             final RingWatcher rings,
             final ReplyReceiver replies,
             final FeedReceiver feeds,
-            final Overload overload) {
+            final ClientPressure pressure) {
         this.descriptor = descriptor;
         this.timing = config.timing();
         this.env = env;
@@ -141,7 +141,7 @@ public final class Node {
         this.rings = rings;
         this.replies = replies;
         this.feeds = feeds;
-        this.overload = overload;
+        this.pressure = pressure;
         this.health = new NodeHealth(config.limits().failuresUntilSick());
         this.recovery = new NodeRecovery(health, timing.attemptTimeoutNs() / 2, env.nowNs());
         this.latency = metrics.node(descriptor.name());
@@ -611,7 +611,7 @@ public final class Node {
      */
     public void unanswered(final long sentNs, final long nowNs) {
         // Long queues are no fault of a node, and its probes would add to them.
-        final long patienceNs = overload.isControlled() ? 2 * timing.requestTimeoutNs() : timing.attemptTimeoutNs();
+        final long patienceNs = pressure.isControlled() ? 2 * timing.requestTimeoutNs() : timing.attemptTimeoutNs();
         if (health.unanswered(sentNs, nowNs) >= patienceNs) {
             failed("no answer within the attempt timeout");
         }

@@ -183,8 +183,10 @@ public final class ChunkSlot extends SendingSlot {
                 answer.extendTo(extended(keys.deadlineNs(), elapsedNs()));
             }
             final long nowNs = shard.nowNs();
-            permit.limit().beforeStart(weight, 0, nowNs);
-            if (verdict != Decision.NONE || Permit.isTooLate(nowNs, keys.deadlineNs(), timeoutNs) || exceedsWindow()) {
+            permit.beforeChunk(weight, nowNs);
+            if (verdict != Decision.NONE
+                    || Permit.isTooLate(nowNs, keys.deadlineNs(), timeoutNs)
+                    || permit.exceedsWindow(weight)) {
                 handOverAll(verdict);
             } else if (permit.tryTake(weight)) {
                 sendAll();
@@ -198,17 +200,12 @@ public final class ChunkSlot extends SendingSlot {
         afterEvent();
     }
 
-    /** Under overload, so large a chunk sends its keys one by one. */
-    private boolean exceedsWindow() {
-        return permit.limit().isControlled() && weight > permit.limit().get();
-    }
-
     private void awaitWindow() {
         final long nowNs = shard.nowNs();
         final Permit.Turn turn = permit.turn(nowNs);
         if (turn == Permit.Turn.SHED) {
             handOverAll(Decision.DEADLINE);
-        } else if (turn == Permit.Turn.TOO_LATE || exceedsWindow()) {
+        } else if (turn == Permit.Turn.TOO_LATE || permit.exceedsWindow(weight)) {
             handOverAll(Decision.NONE);
         } else if (turn == Permit.Turn.ADMITTED) {
             permit.endWait();

@@ -76,7 +76,7 @@ final class HedgeRule {
         // Under overload, a busy replica seems silent too.
         final boolean awaitsLostReplica = (awaitsSilentReplica || awaitsSlowLink)
                 && hasOtherReplica
-                && (cannotWait || !permit.limit().isControlled());
+                && (cannotWait || !permit.pressure().isControlled());
         if (!awaitsLargeValue || hasFasterReplica || awaitsLostReplica || (isLastChance && awaitsStuckLink(waitedNs))) {
             return reads.mayHedge(isLastChance);
         }
@@ -102,7 +102,7 @@ final class HedgeRule {
         }
         return lateNs >= waitedNs
                 && otherNs < lateNs / STUCK_LONGER
-                && !permit.limit().isControlled();
+                && !permit.pressure().isControlled();
     }
 
     /**
@@ -112,7 +112,7 @@ final class HedgeRule {
     private boolean isIdle(final Node node, final long waitedNs) {
         final long distanceNs = permit.baselineRttNs();
         return !node.largeValueSpeed().owesReply()
-                && !permit.limit().isControlled()
+                && !permit.pressure().isControlled()
                 && IDLE_FASTER * Math.max(0, node.readSpeed().latestNs() - distanceNs) < waitedNs - distanceNs;
     }
 

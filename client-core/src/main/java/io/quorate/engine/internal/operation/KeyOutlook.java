@@ -2,6 +2,7 @@ package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.Pressure;
 import org.jspecify.annotations.Nullable;
 
 /** How unhealthy nodes affect one key. Keys without a quorum must not keep the others out of the send window. */
@@ -27,13 +28,13 @@ public enum KeyOutlook {
      * Whether its operation passes a full window. Under overload that would end all control. There, the keys without a quorum
      * {@linkplain #givesUpPermit give up their permits} instead.
      */
-    public boolean bypasses(final AdaptiveLimit limit) {
-        return this == SERVED && !limit.isControlled();
+    public boolean bypasses(final Pressure pressure) {
+        return this == SERVED && !pressure.isControlled();
     }
 
     /** Whether its operation waits for its turn, but then does not count as in flight. */
-    public boolean givesUpPermit(final AdaptiveLimit limit) {
-        return this == UNSERVED && limit.isControlled();
+    public boolean givesUpPermit(final Pressure pressure) {
+        return this == UNSERVED && pressure.isControlled();
     }
 
     /** What a timeout says about the load; null if nothing. */

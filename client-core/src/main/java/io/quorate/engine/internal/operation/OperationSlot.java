@@ -310,7 +310,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
                         1, request.finalDeadlineNs(), timeoutNs, WaitingCaller.progressOf(attachment), state.nowNs());
                 // Under overload, very many waiters share their ticks.
                 wakeAt((beginNs + setup.attemptTimeoutNs())
-                        | (permit.limit().isControlled() ? Shard.COARSE_TICK_MASK_NS : 0));
+                        | (permit.pressure().isControlled() ? Shard.COARSE_TICK_MASK_NS : 0));
                 wakeAt(request.finalDeadlineNs());
                 permit.keepWaiting(state.nowNs());
             }
@@ -346,7 +346,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         queuedNs = elapsedNs();
         permit.onSent(1, request.finalDeadlineNs() - beginNs, state.nowNs());
-        if (permit.limit().isControlled() && outlook().givesUpPermit(permit.limit())) {
+        if (permit.pressure().isControlled() && outlook().givesUpPermit(permit.pressure())) {
             leaveWindow();
         }
         if (state.isPlanned()) {
@@ -382,7 +382,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     }
 
     private boolean mayBypassWindow() {
-        return outlook().bypasses(permit.limit());
+        return outlook().bypasses(permit.pressure());
     }
 
     private KeyOutlook outlook() {

@@ -6,6 +6,7 @@ import io.quorate.engine.internal.slot.SendWindows;
 import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.engine.internal.window.Flight;
 import io.quorate.engine.internal.window.KeySizes;
+import io.quorate.engine.internal.window.Pressure;
 import io.quorate.engine.internal.window.Progress;
 import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.quorum.internal.OperationLimits;
@@ -89,19 +90,23 @@ final class Permit {
 
     /** Whether its window is controlled, or is that of large values and gets only late answers. */
     boolean meetsFullLinks() {
-        return limit().isControlled() || (!isSmall() && limit().isClusterBehind());
+        return pressure().isControlled() || (!isSmall() && pressure().isClusterBehind());
     }
 
     /** That of small values, so it contains no time for a transfer. */
     long baselineRttNs() {
-        return windows.of(SizeClass.SMALL).limit().baselineRttNs();
+        return windows.of(SizeClass.SMALL).pressure().baselineRttNs();
     }
 
     KeySizes sizes() {
         return windows.sizes();
     }
 
-    AdaptiveLimit limit() {
+    Pressure pressure() {
+        return window.pressure();
+    }
+
+    private AdaptiveLimit limit() {
         return window.limit();
     }
 
@@ -121,6 +126,15 @@ final class Permit {
             count = (isSmall() ? reserves.tryTakePermit() : window.tryEnter(1)) ? 1 : 0;
         }
         return count != 0;
+    }
+
+    void beforeChunk(final int keys, final long nowNs) {
+        limit().beforeStart(keys, 0, nowNs);
+    }
+
+    /** Under overload, so large a chunk sends its keys one by one. */
+    boolean exceedsWindow(final int keys) {
+        return pressure().isControlled() && keys > limit().get();
     }
 
     /** Takes the permits of a chunk. */
@@ -144,7 +158,7 @@ final class Permit {
             final long nowNs) {
         isQueued = true;
         hasTicket = true;
-        cameLate = isTooLate(nowNs, deadlineNs, timeoutNs) && !limit().isClusterBehind();
+        cameLate = isTooLate(nowNs, deadlineNs, timeoutNs) && !pressure().isClusterBehind();
         ticket.describe(keys, deadlineNs, timeoutNs, progress);
     }
 

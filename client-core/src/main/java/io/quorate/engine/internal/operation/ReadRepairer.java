@@ -6,7 +6,7 @@ import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Repairs.Repair;
 import io.quorate.engine.internal.slot.SlotPool;
-import io.quorate.engine.internal.window.Overload;
+import io.quorate.engine.internal.window.ClientPressure;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.quorum.internal.OperationState;
@@ -34,7 +34,7 @@ public final class ReadRepairer implements Repairs {
 
     private final OperationSetup setup;
     private final OperationAccounting accounting;
-    private final Overload overload;
+    private final ClientPressure pressure;
     private final ClientMetrics metrics;
     private final GuardedListener listener;
 
@@ -47,7 +47,7 @@ public final class ReadRepairer implements Repairs {
             final SlotPool<OperationSlot> slots,
             final OperationSetup setup,
             final OperationAccounting accounting,
-            final Overload overload,
+            final ClientPressure pressure,
             final ClientMetrics metrics,
             final GuardedListener listener) {
         this.queue = queue;
@@ -58,7 +58,7 @@ public final class ReadRepairer implements Repairs {
         this.slots = slots;
         this.setup = setup;
         this.accounting = accounting;
-        this.overload = overload;
+        this.pressure = pressure;
         this.metrics = metrics;
         this.listener = listener;
     }
@@ -84,7 +84,7 @@ public final class ReadRepairer implements Repairs {
 
     /** Starts as many repairs as the rate limit allows. They wait for the end of an overload. */
     public void run(final long nowNs) {
-        Repair next = overload.isShedding() ? null : queue.poll(nowNs);
+        Repair next = pressure.isShedding() ? null : queue.poll(nowNs);
         while (next != null) {
             try {
                 begin(next);

@@ -3,7 +3,7 @@ package io.quorate.engine.internal.read;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
-import io.quorate.engine.internal.window.Overload;
+import io.quorate.engine.internal.window.ClientPressure;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.quorum.ReadFanOut;
@@ -57,7 +57,7 @@ public final class ReadPlanner {
     private final long attemptTimeoutNs;
     private final Env env;
     private final ClientMetrics metrics;
-    private final Overload overload;
+    private final ClientPressure pressure;
     private final ValueSizes sizes;
     private final HedgeBudget budget = new HedgeBudget(HedgeBudget.MAX_SAVED_HEDGES);
     private final HedgeBudget largeBudget = new HedgeBudget(MAX_SAVED_LARGE_HEDGES);
@@ -70,13 +70,14 @@ public final class ReadPlanner {
 
     private volatile boolean hasPlannedLarge;
 
-    public ReadPlanner(final EngineConfig config, final Env env, final ClientMetrics metrics, final Overload overload) {
+    public ReadPlanner(
+            final EngineConfig config, final Env env, final ClientMetrics metrics, final ClientPressure pressure) {
         this.fanOut = config.reads().fanOut();
         this.zone = config.reads().zone();
         this.attemptTimeoutNs = config.timing().attemptTimeoutNs();
         this.env = env;
         this.metrics = metrics;
-        this.overload = overload;
+        this.pressure = pressure;
         this.sizes = new ValueSizes(config.reads().largeValueBytes());
         this.smallDelay = new HedgeDelay(attemptTimeoutNs);
         this.largeDelay = new HedgeDelay(attemptTimeoutNs);
@@ -162,7 +163,7 @@ public final class ReadPlanner {
 
     /** A node whose link only trickles is not silent. Under overload, other clients' values may keep every link as slow. */
     public boolean hasSlowLink(final Node node, final long nowNs) {
-        return node.largeValueSpeed().stuckNs(nowNs) > attemptTimeoutNs && !overload.isControlled();
+        return node.largeValueSpeed().stuckNs(nowNs) > attemptTimeoutNs && !pressure.isControlled();
     }
 
     /** Whether every get asks every replica, be it only for the version. */
@@ -270,7 +271,7 @@ public final class ReadPlanner {
      */
     private long spreadOf(final long averageNs) {
         final long excessNs = averageNs - UNQUEUED_NS;
-        return excessNs <= 0 || excessNs <= overload.distanceNs() ? 0 : Math.floorMod(env.random(), excessNs);
+        return excessNs <= 0 || excessNs <= pressure.baselineRttNs() ? 0 : Math.floorMod(env.random(), excessNs);
     }
 
     /** Learns how long a replica took for a read of a planned get. */
@@ -310,7 +311,7 @@ public final class ReadPlanner {
     }
 
     private boolean mayHedge(final boolean mustHedge, final HedgeBudget payer, final long earnedBy) {
-        final boolean hedges = (!overload.isShedding() && payer.take(earnedBy)) || mustHedge;
+        final boolean hedges = (!pressure.isShedding() && payer.take(earnedBy)) || mustHedge;
         metrics.increment(hedges ? Counter.HEDGES : Counter.HEDGES_DENIED);
         return hedges;
     }

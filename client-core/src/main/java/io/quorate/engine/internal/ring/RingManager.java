@@ -213,7 +213,7 @@ public final class RingManager implements RingWatcher {
     /** The time within which a node that is near and healthy tells its ring. */
     private long usualTimeoutNs() {
         final EngineConfig.Timing timing = config.timing();
-        if (overload.isControlled()) {
+        if (overload.pressure().isControlled()) {
             return Math.max(timing.requestTimeoutNs(), EngineConfig.Timing.DEFAULT.attemptTimeoutNs());
         }
         // A short request timeout must not keep the client from its ring.
@@ -401,7 +401,10 @@ public final class RingManager implements RingWatcher {
         }
         final Replication own = replication.get();
         return trust.health(
-                topology.get(), Math.max(own.readQuorum(), own.writeQuorum()), overload.isServedSlowly(), env.nowNs());
+                topology.get(),
+                Math.max(own.readQuorum(), own.writeQuorum()),
+                overload.pressure().isServedSlowly(),
+                env.nowNs());
     }
 
     /** By name, for the members that refuse new rate limits, or soon will. */
@@ -471,7 +474,8 @@ public final class RingManager implements RingWatcher {
                 refreshSoon();
             }
         } else if (inVain) {
-            trust.refreshFailed(node.name() + ": " + problem, overload.isServedSlowly());
+            trust.refreshFailed(
+                    node.name() + ": " + problem, overload.pressure().isServedSlowly());
         }
         finishStart(env.nowNs());
     }

@@ -134,7 +134,7 @@ public final class AdmissionGate {
 
     /** Whether a new batch must fail as a whole. Under overload, those that are admitted in part would pile up, and fail in part. */
     public boolean refusesBatch(final int keyCount) {
-        if (overload == null || !overload.hasLongWaits()) {
+        if (overload == null || !overload.pressure().hasLongWaits()) {
             return false;
         }
         final long entered = counts.get() + keyCount;

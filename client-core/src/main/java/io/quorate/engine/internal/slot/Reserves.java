@@ -89,7 +89,7 @@ public final class Reserves {
     }
 
     public void returnPermit(final long nowNs) {
-        if (credit == null || window.hasWaiters() || window.limit().isControlled()) {
+        if (credit == null || window.hasWaiters() || window.pressure().isControlled()) {
             window.leave(1, nowNs);
         } else {
             permits++;

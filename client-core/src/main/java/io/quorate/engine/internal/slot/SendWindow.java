@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.Pressure;
 import io.quorate.engine.internal.window.Progress;
 import io.quorate.engine.internal.window.SizeClass;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -80,6 +81,10 @@ public final class SendWindow implements AdaptiveLimit.Load {
     public int capacity() {
         // Each stuck shard may hold all permits that there were.
         return (int) Math.min(Integer.MAX_VALUE, (long) client.capacity() << client.stuckCount());
+    }
+
+    public Pressure pressure() {
+        return limit;
     }
 
     public AdaptiveLimit limit() {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. While it is open, an operation costs a comparison at its start and at its end.
  * <b>Allocation.</b> One object for each overload.
  */
-public final class AdaptiveLimit {
+public final class AdaptiveLimit implements Pressure {
     /** The limit while it is open. */
     public static final int NONE = Integer.MAX_VALUE;
 
@@ -142,7 +142,7 @@ public final class AdaptiveLimit {
         return hasBegun && answers.rttNs() < scale.timeoutNs() / 2 ? Math.max(get(), Bound.LOWEST) : get();
     }
 
-    /** Whether calls wait, or answers are late. */
+    @Override
     public boolean isClusterBehind() {
         return holdsCallsBack() || (stage == Stage.BOUNDED && load.inFlight() > 0);
     }
@@ -161,6 +161,7 @@ public final class AdaptiveLimit {
         return isControlled() || load.hasWaiters();
     }
 
+    @Override
     public boolean isControlled() {
         return stage == Stage.CONTROLLED;
     }
@@ -182,6 +183,7 @@ public final class AdaptiveLimit {
         return load.inFlight() > 1 ? delayNs + Math.max(0, delayNs - baseline.distanceNs()) / 2 : delayNs - delayNs / 4;
     }
 
+    @Override
     public long baselineRttNs() {
         return baseline.usualNs();
     }
@@ -322,9 +324,10 @@ public final class AdaptiveLimit {
             follow(control);
             tick(nowNs);
         } else if (isInTime) {
-            onAnswer(flight, rttNs, nowNs);
+            onAnswer(end, flight, nowNs);
         } else if (showsOverload(end, flight, nowNs)) {
-            beginControl(Math.max(rttNs, answers.rttNs()), nowNs);
+            final boolean wasAnswerSlower = answers.rttNs() >= rttNs;
+            beginControl(wasAnswerSlower ? answers.rttNs() : rttNs, wasAnswerSlower, nowNs);
         } else if (end == End.TIMED_OUT && isVictimOfBound(flight, nowNs)) {
             limit = bound.approach(load.capacity(), flight.weight());
         }
@@ -341,7 +344,8 @@ public final class AdaptiveLimit {
         return shedding.controlledNs(flight.sentNs()) < 0 && answers.silenceNs(nowNs) < scale.timeoutNs() / 2;
     }
 
-    private void onAnswer(final Flight flight, final long rttNs, final long nowNs) {
+    private void onAnswer(final End end, final Flight flight, final long nowNs) {
+        final long rttNs = flight.rttNs(nowNs);
         openIfDistant(flight, nowNs);
         // Then the bound or the window's full size keeps the delay level, so a level delay shows no distance.
         final boolean holdsCallsBack =
@@ -354,11 +358,11 @@ public final class AdaptiveLimit {
             open(nowNs, Math.max(0, rttNs - baseline.usualNs()) / 2);
             nextCheckNs = nowNs + scale.promptNs() / CHECKS_PER_PROMPT;
         } else if (stage == Stage.BOUNDED) {
-            onLateAnswer(flight, nowNs);
+            onLateAnswer(end, flight, nowNs);
         }
     }
 
-    private void onLateAnswer(final Flight flight, final long nowNs) {
+    private void onLateAnswer(final End end, final Flight flight, final long nowNs) {
         final long horizonNs = new Scale(Math.max(flight.timeoutNs(), scale.timeoutNs())).horizonNs();
         final long durationNs = flight.durationNs(nowNs);
         // The bound itself may keep the delay from rising far. Other clients would then yield, and this one would not.
@@ -367,7 +371,7 @@ public final class AdaptiveLimit {
         final boolean isLong = durationNs > horizonNs / 2 && flight.rttNs(nowNs) > horizonNs / 3;
         final boolean showsQueue = answers.keepSlowing() || isHeldLevel || answers.approachTimeout(flight);
         if (isLong && showsQueue && !areLargeValuesToBlame(Long.MAX_VALUE, nowNs)) {
-            beginControl(flight.rttNs(nowNs), nowNs);
+            beginControl(flight.rttNs(nowNs), end == End.ANSWERED, nowNs);
         } else {
             // By Little's law, the nodes have served what was in flight within this duration.
             final double factor = (horizonNs + baseline.lowestNs() * flight.roundTrips(nowNs)) / durationNs;
@@ -427,11 +431,12 @@ public final class AdaptiveLimit {
         return delayNs;
     }
 
-    private void beginControl(final long rttNs, final long nowNs) {
+    private void beginControl(final long rttNs, final boolean isOfAnswer, final long nowNs) {
         final double rate = Math.max(answers.servedRate(), bound.formerRate());
         shedding.onControl(nowNs);
         answers.forgetQuickest();
-        final Aimd.Onset onset = new Aimd.Onset(load.inFlight(), rate, rttNs, answers.rttNs(), answers.roundTrips());
+        final Aimd.Onset onset =
+                new Aimd.Onset(load.inFlight(), rate, rttNs, isOfAnswer, answers.rttNs(), answers.roundTrips());
         control = new Aimd(scale, size, baseline, onset, nowNs);
         follow(control);
         stage = Stage.CONTROLLED;

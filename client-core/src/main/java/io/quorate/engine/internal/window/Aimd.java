@@ -22,14 +22,15 @@ final class Aimd {
      * How an overload began.
      *
      * @param rate the operations per nanosecond that the nodes have served before it
-     * @param rttNs the longest delay so far, which may be that of a timeout
+     * @param rttNs the longest delay so far
+     * @param isOfAnswer whether an answer has measured that delay, and not a timeout or a failure
      * @param answerRttNs the delay of the last answer
      * @param roundTrips how many round trips the operation of that answer took
      */
-    record Onset(int inFlight, double rate, long rttNs, long answerRttNs, double roundTrips) {
-        /** Whether the longest delay so far was measured by an answer, not by a timeout, and an operation needs only one round trip. */
+    record Onset(int inFlight, double rate, long rttNs, boolean isOfAnswer, long answerRttNs, double roundTrips) {
+        /** Whether answers have become slow, and an operation needs only one round trip. */
         boolean isRiseOfPlainCalls() {
-            return rttNs == answerRttNs && roundTrips == 1;
+            return isOfAnswer && roundTrips == 1;
         }
     }
 

@@ -23,8 +23,7 @@ public final class Overload {
 
     private final Env env;
     private final ClientMetrics metrics;
-    private List<AdaptiveLimit> limits = List.of();
-    private volatile boolean isActive;
+    private final ClientPressure pressure;
     private volatile long lastNs;
 
     private boolean isLogged;
@@ -34,102 +33,51 @@ public final class Overload {
     public Overload(final Env env, final ClientMetrics metrics) {
         this.env = env;
         this.metrics = metrics;
+        this.pressure = new ClientPressure(env);
+    }
+
+    public ClientPressure pressure() {
+        return pressure;
     }
 
     /** Before the client is shared. */
     public void watch(final List<AdaptiveLimit> all) {
-        limits = all;
+        pressure.limits = all;
         all.forEach(limit -> limit.shareLinksWith(all));
     }
 
     /** Takes the round trip of a request for the ring. So a distant client knows its baseline RTT before its first call. */
     public void onRingAnswer(final long rttNs) {
-        final boolean mayHaveQueued = limits.stream().anyMatch(AdaptiveLimit::hasOperationsInFlight);
-        limits.forEach(limit -> limit.onRingAnswer(rttNs, mayHaveQueued));
-    }
-
-    /** The shortest baseline RTT of all windows. The others may contain the time of large values or of slow writes. */
-    public long distanceNs() {
-        long shortestNs = Long.MAX_VALUE;
-        for (int i = 0; i < limits.size(); i++) {
-            shortestNs = Math.min(shortestNs, limits.get(i).baselineRttNs());
-        }
-        return shortestNs;
+        final boolean mayHaveQueued = pressure.limits.stream().anyMatch(AdaptiveLimit::hasOperationsInFlight);
+        pressure.limits.forEach(limit -> limit.onRingAnswer(rttNs, mayHaveQueued));
     }
 
     /** Takes a call that a full client refuses. Returns whether the cluster is the cause, and counts it if so. */
     public boolean explainsRefusal() {
-        for (int i = 0; i < limits.size(); i++) {
-            if (limits.get(i).isClusterBehind()) {
-                noteNotSent();
-                return true;
-            }
+        final boolean isCause = pressure.isClusterBehind();
+        if (isCause) {
+            noteNotSent();
         }
-        return false;
-    }
-
-    /** Whether optional requests must yield, because calls are not sent. */
-    public boolean isShedding() {
-        return isActive && isControlled();
-    }
-
-    /** Whether calls have lately waited in vain. */
-    public boolean hasLongWaits() {
-        for (int i = 0; isActive && i < limits.size(); i++) {
-            if (limits.get(i).shedding().hasShedLately(env.nowNs())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Whether a window has shrunk for long queues. */
-    public boolean isControlled() {
-        for (int i = 0; i < limits.size(); i++) {
-            if (limits.get(i).isControlled()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Whether calls wait for a window, or one has shrunk. Work in the background then yields. */
-    public boolean holdsCallsBack() {
-        return limits.stream().anyMatch(AdaptiveLimit::holdsCallsBack);
-    }
-
-    /** Whether an answer has just come without a wait. */
-    public boolean isServedPromptly() {
-        return limits.stream().anyMatch(limit -> limit.isServedPromptly(env.nowNs()));
-    }
-
-    /** Whether the nodes answer, but late. */
-    public boolean isServedSlowly() {
-        for (int i = 0; i < limits.size(); i++) {
-            if (limits.get(i).isServedSlowly(env.nowNs())) {
-                return true;
-            }
-        }
-        return false;
+        return isCause;
     }
 
     public void noteNotSent() {
         metrics.increment(Counter.NOT_SENT);
         lastNs = env.nowNs();
-        if (!isActive) {
-            isActive = true;
+        if (!pressure.isActive) {
+            pressure.isActive = true;
             env.wakeAt(lastNs);
         }
     }
 
     /** For the timer. It also opens the limits of a client that has stopped calling. */
     public void tick(final long nowNs) {
-        for (int i = 0; i < limits.size(); i++) {
-            if (limits.get(i).isControlled()) {
-                limits.get(i).tick(nowNs);
+        for (int i = 0; i < pressure.limits.size(); i++) {
+            if (pressure.limits.get(i).isControlled()) {
+                pressure.limits.get(i).tick(nowNs);
             }
         }
-        if (isActive) {
+        if (pressure.isActive) {
             env.wakeAt(nowNs + CHECK_NS);
             nextLine(nowNs).run();
         }
@@ -137,7 +85,7 @@ public final class Overload {
 
     /** A log may block, so the caller writes it outside the lock. */
     private synchronized Runnable nextLine(final long nowNs) {
-        if (isActive && !isLogged) {
+        if (pressure.isActive && !isLogged) {
             isLogged = true;
             firstNs = lastNs;
             return () -> LOG.warn("{}: calls that cannot be answered in time fail without being sent", CAUSE);
@@ -145,7 +93,7 @@ public final class Overload {
         if (!isLogged || nowNs - lastNs < QUIET_NS) {
             return () -> {};
         }
-        isActive = false;
+        pressure.isActive = false;
         isLogged = false;
         final long count = metrics.value(Counter.NOT_SENT) - countBefore;
         final long seconds = TimeUnit.NANOSECONDS.toSeconds(lastNs - firstNs) + 1;

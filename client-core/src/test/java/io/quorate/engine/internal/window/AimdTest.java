@@ -15,7 +15,7 @@ final class AimdTest {
     private long nowNs;
 
     private Aimd begin(final SizeClass size, final int inFlight, final long rttMs) {
-        return new Aimd(scale, size, baseline, new Aimd.Onset(inFlight, 0, rttMs * MS, rttMs * MS, 1), nowNs);
+        return new Aimd(scale, size, baseline, new Aimd.Onset(inFlight, 0, rttMs * MS, true, rttMs * MS, 1), nowNs);
     }
 
     /** Sends as many operations as the limit allows, and answers them all after the time that this load takes. */
@@ -115,7 +115,7 @@ final class AimdTest {
     @Test
     void shouldAllowTwiceTheFormerRateAtOnceWhenTheQueuesAreEmpty() {
         baseline.raiseTo(1_000 * MS);
-        final Aimd.Onset onset = new Aimd.Onset(4, 0.5 / MS, TIMEOUT_NS, 1_000 * MS, 1);
+        final Aimd.Onset onset = new Aimd.Onset(4, 0.5 / MS, TIMEOUT_NS, false, 1_000 * MS, 1);
         final Aimd aimd = new Aimd(scale, SizeClass.SMALL, baseline, onset, nowNs);
         runRound(aimd, load -> 1_000);
 
@@ -126,7 +126,7 @@ final class AimdTest {
     void shouldNotJumpWhenTheBaselineIsTheTimeOfALargeValueOnItsLink() {
         baseline.raiseTo(1_000 * MS);
         baseline.takeDistanceFrom(new BaselineRtt(scale));
-        final Aimd.Onset onset = new Aimd.Onset(4, 0.5 / MS, TIMEOUT_NS, 1_000 * MS, 1);
+        final Aimd.Onset onset = new Aimd.Onset(4, 0.5 / MS, TIMEOUT_NS, false, 1_000 * MS, 1);
         final Aimd aimd = new Aimd(scale, SizeClass.LARGE, baseline, onset, nowNs);
         runRound(aimd, load -> 1_000);
 

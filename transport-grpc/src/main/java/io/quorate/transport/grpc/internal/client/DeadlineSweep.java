@@ -1,6 +1,6 @@
 package io.quorate.transport.grpc.internal.client;
 
-import io.quorate.transport.internal.FaultLog;
+import io.quorate.thread.internal.FaultLog;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

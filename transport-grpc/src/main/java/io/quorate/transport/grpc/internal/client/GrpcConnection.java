@@ -2,6 +2,7 @@ package io.quorate.transport.grpc.internal.client;
 
 import io.grpc.SynchronizationContext;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.thread.internal.FaultLog;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
@@ -9,7 +10,6 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.SafeListener;
 import io.quorate.transport.grpc.GrpcWire;
 import io.quorate.transport.grpc.internal.wire.Failure;
-import io.quorate.transport.internal.FaultLog;
 import io.quorate.transport.internal.ReplyRun;
 import io.quorate.transport.internal.SilenceWatch;
 import java.lang.invoke.ConstantBootstraps;

@@ -1,13 +1,13 @@
 package io.quorate.transport.grpc.internal.client;
 
 import io.quorate.internal.net.PeerText;
+import io.quorate.thread.internal.FaultLog;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.wire.Failure;
 import io.quorate.transport.grpc.internal.wire.FrameSizes;
 import io.quorate.transport.grpc.internal.wire.FrameStream;
-import io.quorate.transport.internal.FaultLog;
 import io.quorate.transport.internal.ReplyRun;
 import io.quorate.transport.internal.frame.FrameFormatException;
 import io.quorate.transport.internal.frame.ReplyFrameReader;

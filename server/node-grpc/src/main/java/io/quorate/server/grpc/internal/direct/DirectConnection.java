@@ -13,7 +13,7 @@ import io.quorate.serving.internal.access.Access;
 import io.quorate.serving.internal.access.GuardedNode;
 import io.quorate.serving.internal.access.PeerIdentity;
 import io.quorate.serving.internal.requests.Share;
-import io.quorate.transport.internal.FaultLog;
+import io.quorate.thread.internal.FaultLog;
 import io.quorate.transport.internal.frame.FrameFormatException;
 import io.quorate.transport.internal.packet.Goodbye;
 import io.quorate.transport.internal.packet.Hello;

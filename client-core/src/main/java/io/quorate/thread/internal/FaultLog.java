@@ -1,4 +1,4 @@
-package io.quorate.transport.internal;
+package io.quorate.thread.internal;
 
 import org.slf4j.Logger;
 
