@@ -59,36 +59,52 @@ public final class ApiCheck {
 
     public static void main(final String[] args) throws IOException {
         final ApiCheck check = new ApiCheck(Path.of(args[0]));
-        check.compare(args[3], args[1], namesShownIn(Path.of(args[2])));
+        check.compare(args[3], args[1], namesShownIn(Path.of(args[2])), namesShownIn(Path.of(args[0])));
         check.problems.forEach(System.out::println);
         System.exit(check.problems.isEmpty() ? 0 : 1);
     }
 
-    private void compare(final String oldJars, final String newJars, final Set<String> shownNames) {
+    private void compare(final String oldJars, final String newJars, final Set<String> shownThen, final Set<String> shownNow) {
         final JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
-        final Map<String, JApiClass> released = new TreeMap<>();
+        final Map<String, JApiClass> compared = new TreeMap<>();
+        final Map<String, CtClass> released = new TreeMap<>();
+        final Map<String, CtClass> present = new TreeMap<>();
         for (final JApiClass type : new JarArchiveComparator(options).compare(archives(oldJars), archives(newJars))) {
             if (isInternal(type.getFullyQualifiedName())) {
                 continue;
             }
-            type.getNewClass().filter(ApiCheck::isVisible).ifPresent(this::checkSignatures);
-            if (type.getOldClass().filter(ApiCheck::isVisible).isPresent()) {
-                released.put(type.getFullyQualifiedName(), type);
+            final String name = type.getFullyQualifiedName();
+            compared.put(name, type);
+            type.getOldClass().filter(ApiCheck::isVisible).ifPresent(old -> released.put(name, old));
+            type.getNewClass().filter(ApiCheck::isVisible).ifPresent(now -> present.put(name, now));
+        }
+        documented(released, shownThen).forEach(name -> checkClass(compared.get(name)));
+        present.values().forEach(this::checkSignatures);
+
+        final Set<String> documentedNow = documented(present, shownNow);
+        for (final String name : present.keySet()) {
+            // A nested type is documented with its outer one, and the wire by the .proto files.
+            if (!documentedNow.contains(name) && !name.contains("$") && !name.startsWith("io.quorate.proto.")) {
+                problems.add(name + " is public, but no page shows it or leads to it: document it, move it below internal, or take away its public");
             }
         }
-        // A program also uses the types that those in the docs lead to, such as the results of their methods.
-        final Deque<String> promised = released.keySet().stream()
+    }
+
+    /** The types that pages show, and those that their signatures lead to, such as the results of their methods. */
+    private static Set<String> documented(final Map<String, CtClass> types, final Set<String> shownNames) {
+        final Set<String> found = new TreeSet<>();
+        final Deque<String> open = types.keySet().stream()
                 .filter(name -> shownNames.contains(simpleName(name)))
                 .collect(Collectors.toCollection(ArrayDeque::new));
-        while (!promised.isEmpty()) {
-            final JApiClass type = released.remove(promised.pop());
-            if (type != null) {
-                checkClass(type);
-                visitExposedTypes(type.getOldClass().orElseThrow(), (name, where) -> promised.add(name));
+        while (!open.isEmpty()) {
+            final String name = open.pop();
+            if (types.containsKey(name) && found.add(name)) {
+                visitExposedTypes(types.get(name), (exposed, where) -> open.add(exposed));
             }
         }
+        return found;
     }
 
     private void checkClass(final JApiClass type) {

@@ -15,15 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.xpath.XPathConstants;
-import javax.xml.xpath.XPathFactory;
 import org.HdrHistogram.Histogram;
 import org.agrona.BitUtil;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
-import org.w3c.dom.NodeList;
 
 /** What an application gets with {@code quorate-transport-direct}: few libraries, and no network library that could collide. */
 class DirectFootprintTest {
@@ -41,9 +37,6 @@ class DirectFootprintTest {
             Map.entry("jspecify", Nullable.class),
             Map.entry("slf4j-api", Logger.class));
 
-    private static final String PASSED_ON = "(/project|/project/profiles/profile)/dependencies/dependency"
-            + "[not(scope='test' or scope='provided' or optional='true')]/artifactId";
-
     @Test
     void shouldBringOnlyClientCoreAndOurHelpersWhenAnApplicationDependsOnIt() throws Exception {
         final Set<String> expected = brought("quorate-client-core");
@@ -58,16 +51,8 @@ class DirectFootprintTest {
     private static Set<String> brought(final String artifact) throws Exception {
         final Set<String> all = new TreeSet<>(List.of(artifact));
         for (final Path pom : poms(artifact)) {
-            final NodeList names = (NodeList) XPathFactory.newInstance()
-                    .newXPath()
-                    .evaluate(
-                            PASSED_ON,
-                            DocumentBuilderFactory.newInstance()
-                                    .newDocumentBuilder()
-                                    .parse(pom.toFile()),
-                            XPathConstants.NODESET);
-            for (int i = 0; i < names.getLength(); i++) {
-                all.addAll(brought(names.item(i).getTextContent()));
+            for (final String name : Modules.passedOn(pom)) {
+                all.addAll(brought(name));
             }
         }
         return all;

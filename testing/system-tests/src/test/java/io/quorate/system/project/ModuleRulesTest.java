@@ -25,10 +25,12 @@ import io.quorate.system.Project;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -36,6 +38,9 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which module and package may know which, and what simulated code must not call. Lives here since this module sees all. */
 @AnalyzeClasses(packages = "io.quorate", importOptions = ModuleRulesTest.NoTests.class)
@@ -49,17 +54,29 @@ class ModuleRulesTest {
         }
     }
 
+    /** The order of the modules, by their folders. */
+    private static final List<String> LAYERS = List.of(
+            "packaging/bom|proto|client-core|support/.*|load-targets/load-target-api",
+            "transport-(direct|grpc|redis)",
+            "server/.*",
+            "transport-inprocess",
+            "integrations/.*|testing/(testkit|junit)|load-targets/.*",
+            "cli-support",
+            "load-generator",
+            "cli",
+            "benchmarks|comparisons|testing/.*-tests");
+
     /** Each may depend only on those before it; the root package, which comes last, on all. */
     private static final List<String> CORE_ORDER = List.of(
             "thread.internal",
-            "version",
+            "version..",
             "time",
-            "ring",
+            "ring..",
             "error..",
-            "validation",
+            "validation..",
             "transport",
             "transport.internal..",
-            "metrics",
+            "metrics..",
             "quorum..",
             "engine..",
             "url..",
@@ -68,6 +85,8 @@ class ModuleRulesTest {
     private static final List<String> MAKE_A_HASH_MAP = List.of("toMap", "groupingBy");
     private static final String[] CORE = corePackages();
     private static final String GRPC = "io.quorate.transport.grpc";
+    private static final String NODE_GRPC = "io.quorate.server.grpc";
+    private static final String WINDOW = "io.quorate.engine.internal.window";
     private static final String SERVING = "io.quorate.serving.internal";
     private static final String DIRECT = "io.quorate.transport.direct..";
     private static final String FILES = "io.quorate.internal..";
@@ -112,7 +131,14 @@ class ModuleRulesTest {
     @ArchTest
     static final ArchRule NODE_REQUESTS_KNOWS_CORE_NODE_AND_NETTY = onlyKnow(
             new String[] {SERVING + ".."},
-            join(CORE, "io.quorate.node", FILES, "io.grpc.netty.shaded.io.netty..", "org.jspecify..", "org.slf4j.."));
+            join(
+                    CORE,
+                    "io.quorate.node",
+                    "io.quorate.node.internal",
+                    FILES,
+                    "io.grpc.netty.shaded.io.netty..",
+                    "org.jspecify..",
+                    "org.slf4j.."));
 
     @ArchTest
     static final ArchRule STORAGE_ROCKSDB_KNOWS_NODE_AND_ROCKSDB = onlyKnow(
@@ -147,7 +173,7 @@ class ModuleRulesTest {
 
     @ArchTest
     static final ArchRule RING_SOURCE_KNOWS_NODE = onlyKnow(
-            new String[] {"io.quorate.ringsource"},
+            new String[] {"io.quorate.ringsource.internal"},
             join(NODE_VIEW_OF_CORE, "io.quorate.node..", FILES, "com.google.gson..", "org.jspecify..", "org.slf4j.."));
 
     @ArchTest
@@ -171,12 +197,10 @@ class ModuleRulesTest {
                     "org.jspecify..",
                     "org.slf4j.."));
 
-    /** By module, since other commands share its packages. */
     @ArchTest
     static final ArchRule LOAD_GENERATOR_NEEDS_NO_TESTKIT = noClasses()
-            .that(DescribedPredicate.<JavaClass>describe("are of load-generator", type -> type.getSource()
-                    .filter(source -> source.getUri().toString().contains("load-generator/"))
-                    .isPresent()))
+            .that()
+            .resideInAPackage("io.quorate.load..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.quorate.testkit..");
@@ -195,19 +219,11 @@ class ModuleRulesTest {
             join(CORE, "io.quorate.node..", "org.jspecify..", "org.slf4j.."));
 
     @ArchTest
-    static final ArchRule TRANSPORT_GRPC_KNOWS_CORE_NODE_PROTO_AND_GRPC = onlyKnow(
-            new String[] {"io.quorate.transport.grpc.."},
-            join(
-                    CORE,
-                    "io.quorate.node..",
-                    SERVING + "..",
-                    FILES,
-                    "io.quorate.proto..",
-                    "com.google.protobuf..",
-                    "com.google.common..",
-                    "io.grpc..",
-                    "org.jspecify..",
-                    "org.slf4j.."));
+    static final ArchRule TRANSPORT_GRPC_KNOWS_CORE_PROTO_AND_GRPC = onlyKnow(new String[] {GRPC + ".."}, viewOfGrpc());
+
+    @ArchTest
+    static final ArchRule NODE_GRPC_KNOWS_THE_NODE_AND_THE_WIRE = onlyKnow(
+            new String[] {NODE_GRPC + ".."}, join(viewOfGrpc(), GRPC + "..", "io.quorate.node..", SERVING + ".."));
 
     @ArchTest
     static final ArchRule TRANSPORT_DIRECT_KNOWS_ONLY_CORE_AND_THE_JDK =
@@ -228,7 +244,9 @@ class ModuleRulesTest {
             join(
                     NODE_VIEW_OF_CORE,
                     "io.quorate.node",
-                    "io.quorate.ringsource",
+                    "io.quorate.node.internal",
+                    "io.quorate.ringsource.internal",
+                    NODE_GRPC + "..",
                     // A node warms up with requests to itself.
                     "io.quorate.transport.direct",
                     "io.quorate.transport.grpc",
@@ -250,7 +268,7 @@ class ModuleRulesTest {
                     "com.google.protobuf..",
                     "io.quorate.proto..",
                     GRPC + ".internal.client",
-                    GRPC + ".internal.server",
+                    NODE_GRPC + "..",
                     GRPC + ".internal.wire");
 
     /**
@@ -271,9 +289,23 @@ class ModuleRulesTest {
 
     @ArchTest
     static final ArchRule COMMANDS_DO_NOT_KNOW_EACH_OTHER = slices().matching(
-                    "io.quorate.load.cli.(cluster|doctor|load|node|operation|redis|report|run|search|simulate)")
+                    "io.quorate.[cli.internal|load.internal.cli].(cluster|doctor|load|node|operation|redis|report|run|search|simulate)")
             .should()
             .notDependOnEachOther();
+
+    /** They let operations into a window, or report to it. All other code has only the read-only view. */
+    private static final String DRIVES_A_WINDOW =
+            ".*\\.(QuorumEngine|SendWindows?|Permit|RoundWindows?|RoundPermit|KeyDrivers|Backlog)(\\$.*)?";
+
+    @ArchTest
+    static final ArchRule THE_SEND_WINDOW_IS_SEALED = noClasses()
+            .that()
+            .resideOutsideOfPackage(WINDOW)
+            .and()
+            .haveNameNotMatching(DRIVES_A_WINDOW)
+            .should()
+            .accessClassesThat()
+            .haveNameMatching(WINDOW + "\\.(AdaptiveLimit|Shedding)");
 
     @ArchTest
     static final ArchRule NO_STREAMS_ON_THE_HOT_PATH = noStreams(resideInAnyPackage(
@@ -316,6 +348,64 @@ class ModuleRulesTest {
             .and(not(
                     DescribedPredicate.describe("look things up only", type -> MAY_LOOK_UP.contains(type.getName())))));
 
+    @Test
+    void shouldDependOnlyOnEarlierModulesWhenTheCodeIsNoTest() throws IOException {
+        final List<String> earlier = new ArrayList<>();
+        int layer = 0;
+        for (final String folder : Modules.folders()) {
+            while (!folder.matches(LAYERS.get(layer))) {
+                Assertions.assertTrue(++layer < LAYERS.size(), folder + " is out of order in pom.xml");
+            }
+            for (final String needed : Modules.compiledAgainst(folder)) {
+                Assertions.assertTrue(earlier.contains(needed), folder + " needs " + needed + ", which comes later");
+            }
+            earlier.add(folder);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"transport-direct", "transport-grpc", "transport-redis"})
+    void shouldBringNoNodeCodeWhenAnApplicationTakesANetworkTransport(final String folder) throws IOException {
+        final Set<String> brought = Modules.broughtBy(folder);
+
+        Assertions.assertTrue(brought.contains("client-core"), brought::toString);
+        Assertions.assertEquals(
+                List.of(),
+                brought.stream()
+                        .filter(name -> name.matches("server/.*|grpc-services"))
+                        .toList());
+    }
+
+    @Test
+    void shouldBringNoClientOfAnotherStoreWhenTheBenchmarksAreBuilt() throws IOException {
+        final String others = ".*(lettuce|jedis|redisson|java-driver|curator|zookeeper|hazelcast|etcd).*";
+
+        Assertions.assertTrue(Modules.broughtBy("comparisons").stream().anyMatch(name -> name.matches(others)));
+        Assertions.assertEquals(
+                List.of(),
+                Modules.broughtBy("benchmarks").stream()
+                        .filter(name -> name.matches(others))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "package io.quorate.load, load-generator",
+        "package io.quorate.cli, cli|cli-support",
+        "import picocli, cli|cli-support|comparisons|load-generator"
+    })
+    void shouldFindCommandsOnlyInTheirHomesWhenAllSourcesAreRead(final String line, final String homes)
+            throws IOException {
+        final Set<String> found = new TreeSet<>();
+        for (final Path source : Project.filesEndingIn(".java")) {
+            if (source.toString().contains("/src/main/")
+                    && Files.readString(source).contains(line)) {
+                found.add(Project.ROOT.relativize(source).getName(0).toString());
+            }
+        }
+        Assertions.assertEquals(homes, String.join("|", found));
+    }
+
     /** By their sources, so that this module needs none of their frameworks. */
     @Test
     void shouldUseOnlyThePublicApiWhenAModuleIsAnAdapter() throws IOException {
@@ -325,7 +415,9 @@ class ModuleRulesTest {
                 .toList();
         Assertions.assertFalse(sources.isEmpty());
         for (final Path source : sources) {
-            Assertions.assertFalse(Files.readString(source).contains(".internal."), source.toString());
+            // The serializer is the adapters' own.
+            final String text = Files.readString(source).replace("io.quorate.serializer.internal", "");
+            Assertions.assertFalse(text.contains(".internal."), source.toString());
         }
     }
 
@@ -501,32 +593,26 @@ class ModuleRulesTest {
 
     private static DescribedPredicate<JavaClass> clientCode() {
         return resideInAnyPackage(join(
-                        CORE,
-                        FILES,
-                        GRPC + "..",
-                        DIRECT,
-                        "io.quorate.transport.redis..",
-                        "io.quorate.redis..",
-                        "io.quorate.jackson..",
-                        "io.quorate.near..",
-                        "io.quorate.micrometer..",
-                        "io.quorate.opentelemetry.."))
-                .and(not(serverCode()));
+                CORE,
+                FILES,
+                GRPC + "..",
+                DIRECT,
+                "io.quorate.transport.redis..",
+                "io.quorate.redis..",
+                "io.quorate.jackson..",
+                "io.quorate.near..",
+                "io.quorate.micrometer..",
+                "io.quorate.opentelemetry.."));
     }
 
-    /** The gRPC transport's jar has both sides, since released programs rely on that. */
     private static DescribedPredicate<JavaClass> serverCode() {
         return resideInAnyPackage(
-                        "io.quorate.node..",
-                        "io.quorate.server..",
-                        "io.quorate.rocksdb..",
-                        "io.quorate.ringsource..",
-                        "io.quorate.monitor..",
-                        GRPC + ".internal.server..",
-                        GRPC + ".internal.direct",
-                        SERVING + "..")
-                .or(DescribedPredicate.describe("the server's API in transport-grpc", type -> type.getName()
-                        .matches(GRPC + "\\.(GrpcNodeServer|GrpcPeers|RepairCalls|RestoreCalls).*")));
+                "io.quorate.node..",
+                "io.quorate.server..",
+                "io.quorate.rocksdb..",
+                "io.quorate.ringsource..",
+                "io.quorate.monitor..",
+                SERVING + "..");
     }
 
     private static ArchRule noServerCode(final DescribedPredicate<JavaClass> where) {
@@ -547,6 +633,18 @@ class ModuleRulesTest {
                 return "packages";
             }
         };
+    }
+
+    private static String[] viewOfGrpc() {
+        return join(
+                CORE,
+                FILES,
+                "io.quorate.proto..",
+                "com.google.protobuf..",
+                "com.google.common..",
+                "io.grpc..",
+                "org.jspecify..",
+                "org.slf4j..");
     }
 
     private static String[] corePackages() {
