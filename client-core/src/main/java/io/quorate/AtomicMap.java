@@ -34,14 +34,12 @@ public interface AtomicMap<V> extends QuorateMap<V> {
     Optional<V> update(String key, UnaryOperator<@Nullable V> function);
 
     /**
-     * Stores a value by {@link AtomicKeys#set(String, String)}, which is faster and weaker than a put. This default puts.
+     * Stores a value by {@link AtomicKeys#set(String, String)}, which is faster and weaker than a put.
      *
      * @param key the key
      * @param value the value
      */
-    default void set(final String key, final V value) {
-        put(key, value);
-    }
+    void set(String key, V value);
 
     /**
      * Like {@link #putAll}, by {@link #set}.
@@ -50,7 +48,5 @@ public interface AtomicMap<V> extends QuorateMap<V> {
      * @throws io.quorate.error.BatchFailedException if any key fails
      * @since 0.7.0
      */
-    default void setAll(final Map<String, V> entries) {
-        entries.forEach(this::set);
-    }
+    void setAll(Map<String, V> entries);
 }

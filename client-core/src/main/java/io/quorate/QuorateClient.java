@@ -263,27 +263,6 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Reads a key, with a callback.
-     *
-     * @param key array that holds the key
-     * @param keyOffset where the key starts
-     * @param keyLength its length, in bytes
-     * @param options settings for this call
-     * @param callback called exactly once, possibly before this method returns
-     * @return a handle for {@link CallbackQuorateClient#cancel}
-     * @deprecated use {@link CallbackQuorateClient#get} of {@link #callbacks()}
-     */
-    @Deprecated
-    public long get(
-            final byte[] key,
-            final int keyOffset,
-            final int keyLength,
-            final CallOptions options,
-            final OperationCallback callback) {
-        return callbacks.get(key, keyOffset, keyLength, options, callback);
-    }
-
-    /**
      * Writes a value.
      *
      * @param key text, encoded as UTF-8
@@ -371,33 +350,6 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Writes a value, with a callback.
-     *
-     * @param key array that holds the key
-     * @param keyOffset where the key starts
-     * @param keyLength its length, in bytes
-     * @param value array that holds the value
-     * @param valueOffset where the value starts
-     * @param valueLength its length, in bytes
-     * @param options settings for this call
-     * @param callback called exactly once, possibly before this method returns
-     * @return a handle for {@link CallbackQuorateClient#cancel}
-     * @deprecated use {@link CallbackQuorateClient#put} of {@link #callbacks()}
-     */
-    @Deprecated
-    public long put(
-            final byte[] key,
-            final int keyOffset,
-            final int keyLength,
-            final byte[] value,
-            final int valueOffset,
-            final int valueLength,
-            final CallOptions options,
-            final OperationCallback callback) {
-        return callbacks.put(key, keyOffset, keyLength, value, valueOffset, valueLength, options, callback);
-    }
-
-    /**
      * Deletes a key by writing a tombstone.
      *
      * @param key text, encoded as UTF-8
@@ -453,38 +405,6 @@ public final class QuorateClient implements AutoCloseable {
                 options.wantPrevious(),
                 futures.timeoutNs(options),
                 Results.delete(options));
-    }
-
-    /**
-     * Deletes a key, with a callback.
-     *
-     * @param key array that holds the key
-     * @param keyOffset where the key starts
-     * @param keyLength its length, in bytes
-     * @param options settings for this call
-     * @param callback called exactly once, possibly before this method returns
-     * @return a handle for {@link CallbackQuorateClient#cancel}
-     * @deprecated use {@link CallbackQuorateClient#delete} of {@link #callbacks()}
-     */
-    @Deprecated
-    public long delete(
-            final byte[] key,
-            final int keyOffset,
-            final int keyLength,
-            final CallOptions options,
-            final OperationCallback callback) {
-        return callbacks.delete(key, keyOffset, keyLength, options, callback);
-    }
-
-    /**
-     * Cancels an operation that was started with a callback.
-     *
-     * @param operation the handle that the call returned
-     * @deprecated use {@link CallbackQuorateClient#cancel} of {@link #callbacks()}
-     */
-    @Deprecated
-    public void cancel(final long operation) {
-        callbacks.cancel(operation);
     }
 
     /**

@@ -1,8 +1,6 @@
 package io.quorate;
 
 import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -46,7 +44,7 @@ public interface QuorateMap<V> {
     void delete(String key);
 
     /**
-     * Reads many keys, in parallel. It is no snapshot. This default reads one after the other.
+     * Reads many keys, in parallel. It is no snapshot.
      *
      * @param keys the keys
      * @return the keys that have a value, in the order given
@@ -54,22 +52,16 @@ public interface QuorateMap<V> {
      * @throws io.quorate.error.UndecodableValueException if the codec cannot read what is stored
      * @since 0.7.0
      */
-    default Map<String, V> getAll(final Collection<String> keys) {
-        final Map<String, V> found = new LinkedHashMap<>();
-        keys.forEach(key -> get(key).ifPresent(value -> found.put(key, value)));
-        return Collections.unmodifiableMap(found);
-    }
+    Map<String, V> getAll(Collection<String> keys);
 
     /**
-     * Writes many keys, in parallel. It is no transaction. This default writes one after the other.
+     * Writes many keys, in parallel. It is no transaction.
      *
      * @param entries keys and their values
      * @throws io.quorate.error.BatchFailedException if any key fails
      * @since 0.7.0
      */
-    default void putAll(final Map<String, V> entries) {
-        entries.forEach(this::put);
-    }
+    void putAll(Map<String, V> entries);
 
     /**
      * Deletes many keys, in the way that {@link #putAll} writes them.
@@ -78,7 +70,5 @@ public interface QuorateMap<V> {
      * @throws io.quorate.error.BatchFailedException if any key fails
      * @since 0.7.0
      */
-    default void deleteAll(final Collection<String> keys) {
-        keys.forEach(this::delete);
-    }
+    void deleteAll(Collection<String> keys);
 }

@@ -270,5 +270,20 @@ final class FakeEngine implements Engine {
         public int pendingRepairs() {
             return 0;
         }
+
+        @Override
+        public int stuckThreads() {
+            return 0;
+        }
+
+        @Override
+        public int sendWindow() {
+            return 0;
+        }
+
+        @Override
+        public int atomicSendWindow() {
+            return 0;
+        }
     }
 }

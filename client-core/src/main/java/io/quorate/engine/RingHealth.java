@@ -24,28 +24,4 @@ public record RingHealth(
         long lastUpdatedWallMs,
         long lastSuccessAgoNs,
         int failuresInRow) {
-
-    /**
-     * Creates a snapshot without a warning.
-     *
-     * @param healthy as in the canonical constructor
-     * @param problem as in the canonical constructor
-     * @param epoch as in the canonical constructor
-     * @param members as in the canonical constructor
-     * @param lastUpdatedWallMs as in the canonical constructor
-     * @param lastSuccessAgoNs as in the canonical constructor
-     * @param failuresInRow as in the canonical constructor
-     * @deprecated use the canonical constructor, which also takes {@code warning}
-     */
-    @Deprecated
-    public RingHealth(
-            final boolean healthy,
-            final @Nullable String problem,
-            final long epoch,
-            final int members,
-            final long lastUpdatedWallMs,
-            final long lastSuccessAgoNs,
-            final int failuresInRow) {
-        this(healthy, problem, null, epoch, members, lastUpdatedWallMs, lastSuccessAgoNs, failuresInRow);
-    }
 }

@@ -42,9 +42,7 @@ public interface Gauges {
      *
      * @return count
      */
-    default int stuckThreads() {
-        return 0;
-    }
+    int stuckThreads();
 
     /**
      * How many operations on plain keys may await answers at a time. It falls while the cluster is slow or overloaded.
@@ -52,9 +50,7 @@ public interface Gauges {
      * @return count; 0 until the client is connected
      * @since 0.8.0
      */
-    default int sendWindow() {
-        return 0;
-    }
+    int sendWindow();
 
     /**
      * The same as {@link #sendWindow}, for atomic keys.
@@ -62,7 +58,5 @@ public interface Gauges {
      * @return count; 0 until the client is connected
      * @since 0.8.0
      */
-    default int atomicSendWindow() {
-        return 0;
-    }
+    int atomicSendWindow();
 }

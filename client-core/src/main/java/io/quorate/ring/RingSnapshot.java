@@ -284,18 +284,6 @@ public final class RingSnapshot {
                 : change.present().hasMembers(state.nodes()) && change.former().hasMembers(state.former());
     }
 
-    /**
-     * Whether another ring has the same member names, weights and zones.
-     *
-     * @param other another ring
-     * @return true if so
-     * @deprecated use {@link #hasMembersOf}, which needs no second ring and also compares a change that is under way
-     */
-    @Deprecated
-    public boolean sameMembers(final RingSnapshot other) {
-        return hasMembers(other.nodes());
-    }
-
     private boolean hasMembers(final List<NodeDescriptor> members) {
         if (members.size() != nodes.length) {
             return false;

@@ -53,61 +53,7 @@ public record RingState(
     }
 
     /**
-     * Creates the state of a node that tells no features.
-     *
-     * @param legacy as in the canonical constructor
-     * @param epoch as in the canonical constructor
-     * @param selfName as in the canonical constructor
-     * @param members as in the canonical constructor
-     * @param former as in the canonical constructor
-     * @param fingerprintText as in the canonical constructor
-     * @param updatedAtMs as in the canonical constructor
-     * @param roster as in the canonical constructor
-     * @param cluster as in the canonical constructor
-     * @param space as in the canonical constructor
-     */
-    public RingState(
-            final boolean legacy,
-            final long epoch,
-            final @Nullable String selfName,
-            final List<RingMember> members,
-            final List<NodeDescriptor> former,
-            final @Nullable String fingerprintText,
-            final long updatedAtMs,
-            final @Nullable Roster roster,
-            final @Nullable ClusterFacts cluster,
-            final @Nullable NodeSpace space) {
-        this(legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, cluster, space, 0);
-    }
-
-    /**
-     * Creates the state of a node that says nothing of its space.
-     *
-     * @param legacy as in the canonical constructor
-     * @param epoch as in the canonical constructor
-     * @param selfName as in the canonical constructor
-     * @param members as in the canonical constructor
-     * @param former as in the canonical constructor
-     * @param fingerprintText as in the canonical constructor
-     * @param updatedAtMs as in the canonical constructor
-     * @param roster as in the canonical constructor
-     * @param cluster as in the canonical constructor
-     */
-    public RingState(
-            final boolean legacy,
-            final long epoch,
-            final @Nullable String selfName,
-            final List<RingMember> members,
-            final List<NodeDescriptor> former,
-            final @Nullable String fingerprintText,
-            final long updatedAtMs,
-            final @Nullable Roster roster,
-            final @Nullable ClusterFacts cluster) {
-        this(legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, cluster, null);
-    }
-
-    /**
-     * Creates the state of a node that says nothing of its cluster.
+     * Creates the state of a node that tells only its members and its roster.
      *
      * @param legacy whether the node is an older server
      * @param epoch the ring's epoch
@@ -127,7 +73,7 @@ public record RingState(
             final @Nullable String fingerprintText,
             final long updatedAtMs,
             final @Nullable Roster roster) {
-        this(legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, null);
+        this(legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, null, null, 0);
     }
 
     /**

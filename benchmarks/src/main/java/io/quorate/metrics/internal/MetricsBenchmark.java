@@ -107,5 +107,20 @@ public class MetricsBenchmark extends ShortOperation {
         public int pendingRepairs() {
             return 0;
         }
+
+        @Override
+        public int stuckThreads() {
+            return 0;
+        }
+
+        @Override
+        public int sendWindow() {
+            return 0;
+        }
+
+        @Override
+        public int atomicSendWindow() {
+            return 0;
+        }
     }
 }

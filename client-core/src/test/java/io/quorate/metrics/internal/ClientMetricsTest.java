@@ -122,5 +122,20 @@ class ClientMetricsTest {
         public int pendingRepairs() {
             return 0;
         }
+
+        @Override
+        public int stuckThreads() {
+            return 0;
+        }
+
+        @Override
+        public int sendWindow() {
+            return 0;
+        }
+
+        @Override
+        public int atomicSendWindow() {
+            return 0;
+        }
     }
 }

@@ -58,36 +58,6 @@ public record TargetConfig(
     }
 
     /**
-     * Creates a configuration without a password file.
-     *
-     * @param scheme the URL's scheme, lower case
-     * @param servers {@code host:port} of each server
-     * @param path the URL's path without its first slash
-     * @param options the options of the URL's query by name
-     * @param user the user name, or null
-     * @param password the password, or null
-     * @param tls how to encrypt, or null for plaintext
-     * @param timeout the deadline of each operation
-     * @param connectTimeout the longest that {@link Target#connect} may take
-     * @param maxInFlight the most operations in flight at a time
-     * @param events receives what the target notices about its servers
-     */
-    public TargetConfig(
-            final String scheme,
-            final List<String> servers,
-            final String path,
-            final Map<String, String> options,
-            final @Nullable String user,
-            final @Nullable String password,
-            final @Nullable Tls tls,
-            final Duration timeout,
-            final Duration connectTimeout,
-            final int maxInFlight,
-            final TargetEvents events) {
-        this(scheme, servers, path, options, user, password, tls, timeout, connectTimeout, maxInFlight, events, null);
-    }
-
-    /**
      * An option of the URL.
      *
      * @param option the option, with its default

@@ -35,7 +35,7 @@ class TargetConfigTest {
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(5),
                 64,
-                TargetEvents.NONE);
+                TargetEvents.NONE, null);
     }
 
     @Test

@@ -53,7 +53,7 @@ public record RedisTransportOptions(
             20_000,
             Math.min(4, Math.max(1, Runtime.getRuntime().availableProcessors() / 2)),
             TimeUnit.SECONDS.toNanos(3),
-            TimeUnit.SECONDS.toNanos(5));
+            TimeUnit.SECONDS.toNanos(5), null);
 
     /**
      * How to encrypt connections.
@@ -84,45 +84,6 @@ public record RedisTransportOptions(
             throw new IllegalArgumentException("keyPrefix=\"" + keyPrefix
                     + "\" must have 1 to 100 printable ASCII characters, and not begin with \"quorate.\"");
         }
-    }
-
-    /**
-     * Creates options without a password file.
-     *
-     * @param user the ACL user, or null for the default user
-     * @param password the password, or null for none
-     * @param tls how to encrypt, or null for plaintext
-     * @param keyPrefix what the names of all records begin with on the servers
-     * @param maxKeyBytes longest key
-     * @param maxValueBytes longest value
-     * @param maxInFlight most requests in flight to a server
-     * @param eventLoopThreads threads for all connections
-     * @param dialTimeoutNs longest time for a connection to be made, in nanoseconds
-     * @param silenceNs longest silence of a server while requests wait, in nanoseconds
-     */
-    public RedisTransportOptions(
-            final @Nullable String user,
-            final @Nullable String password,
-            final @Nullable Tls tls,
-            final String keyPrefix,
-            final int maxKeyBytes,
-            final int maxValueBytes,
-            final int maxInFlight,
-            final int eventLoopThreads,
-            final long dialTimeoutNs,
-            final long silenceNs) {
-        this(
-                user,
-                password,
-                tls,
-                keyPrefix,
-                maxKeyBytes,
-                maxValueBytes,
-                maxInFlight,
-                eventLoopThreads,
-                dialTimeoutNs,
-                silenceNs,
-                null);
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.OptionalLong;
 import io.quorate.QuorateClient;
 import io.quorate.cli.Cli;
 import io.quorate.cli.TestNodes;
@@ -109,6 +110,6 @@ class RingSpaceTest {
     }
 
     private static NodeStatus status(final String name, final @Nullable NodeSpace space) {
-        return new NodeStatus(name, name, true, false, false, 0, 0, null, null, LatencySnapshot.empty(), space);
+        return new NodeStatus(name, name, true, false, false, 0, 0, null, null, LatencySnapshot.empty(), space, OptionalLong.empty());
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class RetryBudgetTest {
 
-    private final ClientMetrics metrics = new ClientMetrics(new FixedGauges(0, 0, 0, 0));
+    private final ClientMetrics metrics = new ClientMetrics(new FixedGauges(0, 0, 0, 0, 0, 0, 0));
     private final RetryBudget budget = new RetryBudget(metrics, 0);
 
     @Test
@@ -51,5 +51,5 @@ class RetryBudgetTest {
         return spent;
     }
 
-    private record FixedGauges(int inFlight, long inFlightBytes, int lingering, int pendingRepairs) implements Gauges {}
+    private record FixedGauges(int inFlight, long inFlightBytes, int lingering, int pendingRepairs, int stuckThreads, int sendWindow, int atomicSendWindow) implements Gauges {}
 }

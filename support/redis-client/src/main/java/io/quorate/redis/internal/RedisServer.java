@@ -33,25 +33,6 @@ public record RedisServer(
     private static final Pattern HOST = Pattern.compile("\\[[^]@/?]+]|[^]\\[@/?]+");
 
     /**
-     * Creates a server without a password file.
-     *
-     * @param host name or address, IPv6 without brackets
-     * @param user the ACL user, or null for the default user
-     * @param password the password, or null for none
-     * @param tls how to encrypt, or null for plaintext
-     * @param database number of the database, normally 0
-     */
-    public RedisServer(
-            final String host,
-            final int port,
-            final @Nullable String user,
-            final @Nullable String password,
-            final @Nullable RedisTls tls,
-            final int database) {
-        this(host, port, user, password, tls, database, null);
-    }
-
-    /**
      * Parses an address.
      *
      * @param address {@code host}, {@code host:port} or {@code [ipv6]:port}
@@ -74,7 +55,7 @@ public record RedisServer(
             throw new IllegalArgumentException(
                     "\"" + Secrets.hide(address) + "\" must be host:port, with a port from 1 to " + MAX_PORT);
         }
-        return new RedisServer(bracket < 0 ? host : host.substring(1, bracket), port, null, null, null, 0);
+        return new RedisServer(bracket < 0 ? host : host.substring(1, bracket), port, null, null, null, 0, null);
     }
 
     /**

@@ -163,7 +163,7 @@ class RealServerTest {
         try (TestRedis server = TestRedis.start()) {
             final RedisServer plain = RedisServer.parse(server.address());
             final RedisServer encrypted =
-                    new RedisServer(plain.host(), plain.port(), null, null, RedisTls.of(null, null, null), 0);
+                    new RedisServer(plain.host(), plain.port(), null, null, RedisTls.of(null, null, null), 0, null);
             final RedisLimits hasty = new RedisLimits(TimeUnit.MILLISECONDS.toNanos(500), PATIENCE_NS, 1, 1_000);
 
             threads.dial(encrypted, hasty, new Listener());
@@ -187,13 +187,13 @@ class RealServerTest {
                 "--tls-key-file", both.key().toString(),
                 "--tls-ca-cert-file", authority.certificate().toString())) {
             final RedisServer encrypted =
-                    new RedisServer("127.0.0.1", port, null, null, RedisTls.of(ca, both.certificate(), both.key()), 0);
+                    new RedisServer("127.0.0.1", port, null, null, RedisTls.of(ca, both.certificate(), both.key()), 0, null);
             failure(encrypted);
 
             Files.copy(authority.certificate(), ca, StandardCopyOption.REPLACE_EXISTING);
             assertEquals("OK", ask(connect(encrypted), "SET", "k", "v"));
 
-            final RedisServer misnamed = new RedisServer("elsewhere.test", port, null, null, encrypted.tls(), 0);
+            final RedisServer misnamed = new RedisServer("elsewhere.test", port, null, null, encrypted.tls(), 0, null);
             final String stranger = failure(misnamed);
             assertTrue(stranger.startsWith("TLS failed") && stranger.contains("elsewhere.test"), stranger);
 
@@ -245,7 +245,7 @@ class RealServerTest {
     }
 
     private static RedisServer withPassword(final RedisServer server, final String user, final String password) {
-        return new RedisServer(server.host(), server.port(), user, password, null, 0);
+        return new RedisServer(server.host(), server.port(), user, password, null, 0, null);
     }
 
     private static String ask(final RedisConnection connection, final String... command) throws InterruptedException {

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BurstsTest {
     /** With one event loop, so that a scheduled task runs on that of the connection. */
     private static final RedisTransportOptions OPTIONS = new RedisTransportOptions(
-            null, null, null, "q:", 256, 1 << 20, 20_000, 1, Link.PATIENCE_NS, Link.PATIENCE_NS);
+            null, null, null, "q:", 256, 1 << 20, 20_000, 1, Link.PATIENCE_NS, Link.PATIENCE_NS, null);
 
     private static final String REFUSED = "fate " + ReplicaListener.REFUSED;
     private static final String OVERLOADED = "fate " + ReplicaListener.OVERLOADED;

@@ -58,7 +58,7 @@ final class RedisHarness implements ReplicaHarness {
                 OPTIONS.maxInFlight(),
                 loops,
                 OPTIONS.dialTimeoutNs(),
-                OPTIONS.silenceNs());
+                OPTIONS.silenceNs(), null);
     }
 
     @Override

@@ -97,7 +97,7 @@ class RoutedTargetTest {
                     if (kind.equals("new-primary")) {
                         newPrimaries.add(node);
                     }
-                }));
+                }, null));
         open.add(target);
         target.connect();
         if (target instanceof NodeReporter reporter) {

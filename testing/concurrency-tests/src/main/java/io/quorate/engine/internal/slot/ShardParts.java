@@ -16,7 +16,7 @@ final class ShardParts {
     static final AdmissionGate IN_FLIGHT = new AdmissionGate(1, 1, ENV);
     static final SendWindow WINDOW =
             new SendWindows(() -> 1, new AdaptiveLimit.Settings(1, false), 0).of(SizeClass.SMALL);
-    static final ClientMetrics METRICS = new ClientMetrics(new NoGauges());
+    static final ClientMetrics METRICS = new ClientMetrics(new NoGauges(, 0, 0, 0));
     static final GuardedListener LISTENER = new GuardedListener(ClientListener.NONE, METRICS);
 
     private ShardParts() {}
@@ -30,7 +30,7 @@ final class ShardParts {
         return new Shards(List.of(loop), slots, new AdmissionGate(1, 1, ENV), WINDOW, 1, ENV, METRICS, LISTENER);
     }
 
-    private record NoGauges(int inFlight, long inFlightBytes, int lingering, int pendingRepairs) implements Gauges {
+    private record NoGauges(int inFlight, long inFlightBytes, int lingering, int pendingRepairs, int stuckThreads, int sendWindow, int atomicSendWindow) implements Gauges {
         NoGauges() {
             this(0, 0, 0, 0);
         }

@@ -143,7 +143,7 @@ public abstract class TargetContract {
                         timeout,
                         connectTimeout,
                         MAX_IN_FLIGHT,
-                        TargetEvents.NONE));
+                        TargetEvents.NONE, null));
         open.add(target);
         return target;
     }

@@ -70,6 +70,6 @@ public final class TargetConfigs {
                 timeout,
                 CONNECT_TIMEOUT,
                 IN_FLIGHT,
-                TargetEvents.NONE);
+                TargetEvents.NONE, null);
     }
 }
