@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Errors.</b> The client logs exceptions, counts them as {@link Counter#LISTENER_FAULTS}, and otherwise ignores them.
  *
- * <p><b>Ownership.</b> A key is valid only during the call: do not keep or change the array ({@link io.quorate.validation.internal.KeyText} formats a key
- * safely). Values are never passed.
+ * <p><b>Ownership.</b> A key is valid only during the call: do not keep or change the array. It may hold any bytes, so escape it for a log.
+ * Values are never passed.
  */
 public interface ClientListener {
 

@@ -1,6 +1,5 @@
 package io.quorate.ring;
 
-import io.quorate.ring.internal.AtomicNames;
 
 /**
  * The hash that places member tokens and keys on the ring. Must be the same for all clients and nodes of a cluster.
@@ -51,7 +50,7 @@ public sealed interface KeyHash permits Xxh3KeyHash, Murmur3KeyHash, SipKeyHash 
     }
 
     /**
-     * Hashes a range of bytes, without the suffix of {@link AtomicNames} if it ends in one.
+     * Hashes a range of bytes, without its suffix if it is the name of one of an atomic key's records.
      *
      * @param bytes array containing the range; not modified
      * @param offset start of the range

@@ -33,7 +33,7 @@ public record NodeDescriptor(String name, String address, int weight, String zon
     }
 
     /**
-     * Creates a member with weight 1, whose address is also its name, normalised by {@link HostPort}.
+     * Creates a member with weight 1, whose address is also its name, in its normal form.
      *
      * @param hostPort {@code host:port}, or {@code [address]:port} for IPv6; port 1 to 65535
      * @return the descriptor

@@ -31,7 +31,7 @@ public interface ReplicaRequest {
     /**
      * Stores the version as the promise of an atomic key, then reads its state with the value.
      *
-     * <p>All three requests for atomic keys carry the user's key; {@link io.quorate.ring.internal.AtomicNames} names its
+     * <p>All three requests for atomic keys carry the user's key, from which the replica derives the names of its
      * records. They are answered with {@link ReplicaReply#STORED}. The reply's version is the promise, (0, 0) for none.
      * Its {@link ReplicaReply#previous() previous} state is the key's state. If that is absent, its timestamp is the
      * highest that the replica may have purged. A replica that finds a version too old answers with a higher promise.

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Implementations are immutable and never block. <b>Units.</b> Lengths are bytes. <b>Allocation.</b> None if valid, otherwise
  * a message. <b>Errors.</b> An invalid key or value gives a message, not an exception. The message names the problem, the limit and the fix; it
- * shows a key escaped and truncated ({@link KeyText}), and never a value. A range outside its array throws {@link IndexOutOfBoundsException}.
+ * shows a key escaped and truncated, and never a value. A range outside its array throws {@link IndexOutOfBoundsException}.
  */
 public interface KeyValuePolicy {
     /** Longest key of {@link #original()}, in bytes. */
