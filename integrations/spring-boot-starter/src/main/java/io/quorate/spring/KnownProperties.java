@@ -10,17 +10,10 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.annotation.Role;
 
-/** Keeps {@link QuorateProperties}, whose constructor is released API, from refusing those of other records as unknown. */
+/** Keeps {@link QuorateProperties} from refusing as unknown the properties below its prefix that other records bind. */
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 final class KnownProperties implements ConfigurationPropertiesBindHandlerAdvisor {
-    private static final List<String> NAMES = List.of(
-            "ssl.bundle",
-            "lock.namespace",
-            "lock.shutdown-timeout",
-            "adaptive-window",
-            "event-loop-threads",
-            "keep-alive-time",
-            "keep-alive-timeout");
+    private static final List<String> NAMES = List.of("ssl.bundle", "lock.namespace", "lock.shutdown-timeout");
 
     @Override
     public BindHandler apply(final BindHandler parent) {

@@ -24,7 +24,7 @@ import org.springframework.util.StringUtils;
  */
 @AutoConfiguration
 @ConditionalOnMissingBean(QuorateClient.class)
-@EnableConfigurationProperties({QuorateProperties.class, QuorateSslProperties.class, QuorateTransportProperties.class})
+@EnableConfigurationProperties({QuorateProperties.class, QuorateSslProperties.class})
 @Import({PackagedFiles.class, BundleFiles.class, KnownProperties.class})
 public class QuorateAutoConfiguration {
 
@@ -48,7 +48,6 @@ public class QuorateAutoConfiguration {
     @Bean
     QuorateClient quorateClient(
             final QuorateProperties properties,
-            final QuorateTransportProperties transport,
             final QuorateConnectionDetails details,
             final BundleFiles bundle,
             final ObjectProvider<TestCluster> testCluster,
@@ -56,7 +55,7 @@ public class QuorateAutoConfiguration {
             final ObjectProvider<ClientListener> listener,
             final ObjectProvider<QuorateClientCustomizer> customizers) {
         final TestCluster cluster = testCluster.getIfAvailable();
-        final ClientUrl url = transport.addTo(properties.completeUrl(details.getUrl()));
+        final ClientUrl url = properties.completeUrl(details.getUrl());
         final boolean isEmbedded = cluster != null || url.scheme() == Scheme.EMBEDDED;
         final QuorateClientBuilder builder =
                 QuorateClient.builder((isEmbedded ? url : bundle.addTo(url, details.getSslBundle())).toString());

@@ -9,6 +9,7 @@ import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.DurationText;
 import io.quorate.url.internal.Parameter;
 import io.quorate.url.internal.Scheme;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,6 +57,10 @@ import org.springframework.util.unit.DataSize;
  * @param maxPendingRepairs Most queued read repairs. Default: 1024.
  * @param repairsPerSecond Most read repairs per second. Default: 1000.
  * @param batchConcurrency Operations of one batch that run at a time. Default: 128.
+ * @param adaptiveWindow Whether the send window shrinks while the cluster is overloaded. Default: true.
+ * @param eventLoopThreads Event loops of the transport. Default: half the processors, 1 to 4.
+ * @param keepAliveTime How long a connection may be silent before a ping. Default: 20s.
+ * @param keepAliveTimeout How long a ping may go unanswered before its connection counts as broken. Default: 5s.
  * @param tls Whether to encrypt connections. Any file for TLS implies it.
  * @param tlsCa File with the trusted CAs. Default: those that Java trusts.
  * @param tlsCert File with this client's certificate.
@@ -70,7 +75,7 @@ import org.springframework.util.unit.DataSize;
  * @param nodes Nodes of an embedded cluster. Default: 3.
  */
 @ConfigurationProperties(prefix = "quorate", ignoreUnknownFields = false)
-public record QuorateProperties(
+record QuorateProperties(
         @Nullable String url,
         @Nullable MetricsDetail metrics,
         @Nullable Duration dialTimeout,
@@ -106,6 +111,10 @@ public record QuorateProperties(
         @Nullable Integer maxPendingRepairs,
         @Nullable Integer repairsPerSecond,
         @Nullable Integer batchConcurrency,
+        @Nullable Boolean adaptiveWindow,
+        @Nullable Integer eventLoopThreads,
+        @Nullable Duration keepAliveTime,
+        @Nullable Duration keepAliveTimeout,
         @Nullable Boolean tls,
         @Nullable Path tlsCa,
         @Nullable Path tlsCert,
@@ -127,7 +136,9 @@ public record QuorateProperties(
         }
         for (final RecordComponent property : QuorateProperties.class.getRecordComponents()) {
             final Parameter parameter = Parameter.named(DataObjectPropertyName.toDashedForm(property.getName()));
-            final Object value = ReflectionUtils.invokeMethod(property.getAccessor(), this);
+            final Method accessor = property.getAccessor();
+            ReflectionUtils.makeAccessible(accessor);
+            final Object value = ReflectionUtils.invokeMethod(accessor, this);
             if (parameter != null) {
                 complete = with(complete, parameter, value);
             }
@@ -136,7 +147,7 @@ public record QuorateProperties(
     }
 
     /** The URL with one property, if that is set. */
-    static ClientUrl with(final ClientUrl url, final Parameter parameter, final @Nullable Object value) {
+    private static ClientUrl with(final ClientUrl url, final Parameter parameter, final @Nullable Object value) {
         // An empty value is how a placeholder or a profile says "none".
         return value == null || value.toString().isEmpty() || isIgnored(parameter, url.scheme())
                 ? url

@@ -51,7 +51,7 @@ public final class QuorateCacheManager extends AbstractCacheManager implements D
      * Creates a manager.
      *
      * @param client must allow binary values, as one from a URL does; the caller closes it
-     * @param context has the {@linkplain QuorateCacheProperties properties}, the application's classes and its serializer
+     * @param context has the properties below {@code spring.cache.quorate}, the application's classes and its serializer
      */
     public QuorateCacheManager(final QuorateClient client, final ConfigurableApplicationContext context) {
         this(client, context, builder(client, context).options());

@@ -14,7 +14,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * The options of a {@link QuorateCacheManager}, named as in {@code RedisCacheManagerBuilder}. It begins with the
- * {@linkplain QuorateCacheProperties properties}; those of a single cache outrank what is set here. Not thread-safe.
+ * properties below {@code spring.cache.quorate}; those of a single cache outrank what is set here. Not thread-safe.
  *
  * @since 0.7.0
  */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
@@ -19,11 +18,11 @@ import org.springframework.util.unit.DataSize;
  * @param enableStatistics Whether Micrometer gets the metrics of caches. By default true.
  * @param caches Settings of single caches, by their names.
  * @param allowedClasses Further classes that entries may hold, as patterns of ObjectInputFilter such as com.example.**.
- * @param transactionAware Whether puts within a transaction wait for its commit, and evicts and clears are repeated after it. By default true. Since 0.7.0.
- * @param maxLoadWait How long a caller with sync = true waits for the load of another. By default one minute. Since 0.7.0.
+ * @param transactionAware Whether puts within a transaction wait for its commit, and evicts and clears are repeated after it. By default true.
+ * @param maxLoadWait How long a caller with sync = true waits for the load of another. By default one minute.
  */
 @ConfigurationProperties(prefix = "spring.cache.quorate", ignoreUnknownFields = false)
-public record QuorateCacheProperties(
+record QuorateCacheProperties(
         @Nullable Duration timeToLive,
         @Nullable Boolean cacheNullValues,
         @Nullable String keyPrefix,
@@ -35,87 +34,17 @@ public record QuorateCacheProperties(
         @Nullable Duration maxLoadWait) {
 
     /**
-     * Takes all properties.
-     *
-     * @since 0.7.0
-     */
-    @ConstructorBinding
-    public QuorateCacheProperties {}
-
-    /**
-     * Leaves the other properties unset.
-     *
-     * @param timeToLive how long an entry lives
-     * @param cacheNullValues whether null is cached
-     * @param keyPrefix keeps applications apart
-     * @param useKeyPrefix whether the prefix applies
-     * @param enableStatistics whether Micrometer gets metrics
-     * @param caches settings of single caches
-     * @param allowedClasses further classes that entries may hold
-     */
-    public QuorateCacheProperties(
-            final @Nullable Duration timeToLive,
-            final @Nullable Boolean cacheNullValues,
-            final @Nullable String keyPrefix,
-            final @Nullable Boolean useKeyPrefix,
-            final @Nullable Boolean enableStatistics,
-            final Map<String, OneCache> caches,
-            final List<String> allowedClasses) {
-        this(
-                timeToLive,
-                cacheNullValues,
-                keyPrefix,
-                useKeyPrefix,
-                enableStatistics,
-                caches,
-                allowedClasses,
-                null,
-                null);
-    }
-
-    /**
      * The settings of one cache.
      *
      * @param timeToLive How long its entries live.
-     * @param localSize The heap for local hits. By default 0, which turns them off. Since 0.7.0.
-     * @param maxStaleness The time within which changes by other instances reach local hits. By default one second. Since 0.7.0.
-     * @param refreshAhead Whether local hits go on, within max-staleness, while a changed entry is read. Off by default. Since 0.8.0.
+     * @param localSize The heap for local hits. By default 0, which turns them off.
+     * @param maxStaleness The time within which changes by other instances reach local hits. By default one second.
+     * @param refreshAhead Whether local hits go on, within max-staleness, while a changed entry is read. Off by default.
      */
-    public record OneCache(
+    record OneCache(
             @Nullable Duration timeToLive,
             @Nullable DataSize localSize,
             @Nullable Duration maxStaleness,
             @Nullable Boolean refreshAhead) {
-        /**
-         * Takes all settings.
-         *
-         * @since 0.8.0
-         */
-        @ConstructorBinding
-        public OneCache {}
-
-        /**
-         * Leaves {@code refreshAhead} unset.
-         *
-         * @param timeToLive how long its entries live
-         * @param localSize the heap for local hits
-         * @param maxStaleness the time within which changes reach local hits
-         * @since 0.7.0
-         */
-        public OneCache(
-                final @Nullable Duration timeToLive,
-                final @Nullable DataSize localSize,
-                final @Nullable Duration maxStaleness) {
-            this(timeToLive, localSize, maxStaleness, null);
-        }
-
-        /**
-         * Sets only the TTL.
-         *
-         * @param timeToLive how long its entries live
-         */
-        public OneCache(final Duration timeToLive) {
-            this(timeToLive, null, null);
-        }
     }
 }
