@@ -95,7 +95,7 @@ public record Preset(
         return text.startsWith(MIX) || ALL.stream().anyMatch(preset -> preset.name.equals(text));
     }
 
-    /** {@return whether a file of that name comes first, as it did in releases without the preset} */
+    /** {@return whether a file of that name comes before the preset} Users give their own workloads such names. */
     public static boolean yieldsToFile(final String text) {
         return List.of("sessions", "rate-limits", "locks", "documents").contains(text);
     }

@@ -70,9 +70,6 @@ abstract class ProbeCommand implements Callable<Integer> {
     LoadTestOptions options;
 
     @Mixin
-    private RunOnlyOptions ofRun;
-
-    @Mixin
     private CheckOptions check;
 
     private final RunEvents events = new RunEvents();
@@ -104,7 +101,6 @@ abstract class ProbeCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws InterruptedException {
-        ofRun.check();
         final int leastInFlight = closedLoops().stream().min(Integer::compare).orElse(maxInFlight());
         options.check(leastInFlight);
         options.clients().check(leastInFlight, !closedLoops().isEmpty());
