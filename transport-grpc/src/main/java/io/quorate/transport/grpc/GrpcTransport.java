@@ -1,6 +1,5 @@
 package io.quorate.transport.grpc;
 
-import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.thread.internal.Pauses;
 import io.quorate.transport.DialTimeout;
@@ -83,7 +82,6 @@ public final class GrpcTransport implements Transport {
      * Creates a transport with the default options.
      *
      * @return a new transport, to be closed by the caller
-     * @throws IllegalStateException if the application's gRPC or protobuf is too old
      */
     public static GrpcTransport create() {
         return create(GrpcTransportOptions.DEFAULT);
@@ -94,7 +92,6 @@ public final class GrpcTransport implements Transport {
      *
      * @param options the options
      * @return a new transport, to be closed by the caller
-     * @throws IllegalStateException if the application's gRPC or protobuf is too old
      */
     public static GrpcTransport create(final GrpcTransportOptions options) {
         return create(options, System::nanoTime, AddressLookup.SYSTEM);
@@ -103,7 +100,6 @@ public final class GrpcTransport implements Transport {
     /** For tests: with another clock or address lookup. */
     static GrpcTransport create(
             final GrpcTransportOptions options, final LongSupplier clock, final AddressLookup lookup) {
-        GrpcVersions.require(GrpcTransport.class.getClassLoader());
         OneConnectionBalancerProvider.register();
         return new GrpcTransport(options, clock, lookup);
     }

@@ -40,7 +40,6 @@ public final class RedisTransport implements Transport {
      * @param options the options, the same for all servers
      * @return a new transport, to be closed by the caller
      * @throws IllegalArgumentException if the password file or a file for TLS cannot be used
-     * @throws IllegalStateException if the application mixes jars of Netty 4.1 and 4.2
      */
     public static RedisTransport create(final RedisTransportOptions options) {
         return new RedisTransport(options);

@@ -7,7 +7,6 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.protobuf.services.HealthStatusManager;
-import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeMeter;
 import io.quorate.node.StorageNode;
@@ -143,7 +142,6 @@ public final class GrpcNodeServer implements AutoCloseable {
      * @return the running server
      * @throws IOException if the host is unknown or the port cannot be bound
      * @throws IllegalArgumentException if other machines can reach the host and that is not allowed
-     * @throws IllegalStateException if the application's gRPC or protobuf is too old
      */
     public static GrpcNodeServer start(final StorageNode node, final GrpcNodeServerOptions options) throws IOException {
         return start(node, new RosterlessClients(node::handle, node::ringState), options);
@@ -152,7 +150,6 @@ public final class GrpcNodeServer implements AutoCloseable {
     /** With a handler between gRPC and the node. */
     static GrpcNodeServer start(final StorageNode node, final NodeHandler handler, final GrpcNodeServerOptions options)
             throws IOException {
-        GrpcVersions.require(GrpcNodeServer.class.getClassLoader());
         final GrpcTls tls = options.tls();
         final InetSocketAddress listen = options.listenAddress().resolve(options.allowNonLoopback() || tls != null);
         final GrpcCredentials credentials = tls == null ? null : new GrpcCredentials(tls);

@@ -5,7 +5,6 @@ import io.grpc.stub.MetadataUtils;
 import io.quorate.etcd.internal.rpc.RangeRequest;
 import io.quorate.etcd.internal.rpc.WatchCreateRequest;
 import io.quorate.etcd.internal.rpc.WatchGrpc;
-import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.internal.net.Hosts;
 import java.time.Duration;
 
@@ -29,14 +28,12 @@ public final class EtcdClient implements AutoCloseable {
      *
      * @param options where the cluster is
      * @throws IllegalArgumentException if an address is malformed, or the password file or a file for TLS cannot be used
-     * @throws IllegalStateException if the application's gRPC or protobuf is too old
      */
     public EtcdClient(final EtcdOptions options, final EtcdListener listener) {
         this(options, listener, Hosts.SYSTEM);
     }
 
     EtcdClient(final EtcdOptions options, final EtcdListener listener, final Hosts hosts) {
-        GrpcVersions.require(EtcdClient.class.getClassLoader());
         Login.check(options);
         this.members = new Members(options, hosts, listener);
         this.login = new Login(options, members);

@@ -41,7 +41,6 @@ public final class RedisThreads implements AutoCloseable {
      *
      * @param name start of the threads' names
      * @param count number of event loops
-     * @throws IllegalStateException if the application's jars of Netty do not fit together
      */
     public RedisThreads(final String name, final int count) {
         this(name, count, Hosts.SYSTEM);
@@ -49,7 +48,6 @@ public final class RedisThreads implements AutoCloseable {
 
     RedisThreads(final String name, final int count, final Hosts hosts) {
         final AtomicInteger made = new AtomicInteger();
-        NettyJars.requireFit(RedisThreads.class.getClassLoader());
         this.hosts = hosts;
         this.group = newLoops(count, task -> daemon(new LoopThread(this, task, name + '-' + made.incrementAndGet())));
         this.lookups = Executors.newCachedThreadPool(task -> daemon(new Thread(task, name + "-lookup")));

@@ -38,7 +38,6 @@ public final class RedisTls {
      * @throws IllegalArgumentException if a file is missing or cannot be used; the message names it
      */
     public static RedisTls of(final @Nullable Path ca, final @Nullable Path certificate, final @Nullable Path key) {
-        NettyJars.requireFit(RedisTls.class.getClassLoader());
         final RedisTls tls = new RedisTls(new ClientCertificates("Redis", ca, certificate, key));
         try {
             tls.configure(SslContextBuilder.forClient()).build();

@@ -1,4 +1,4 @@
-/** Says what is wrong with the libraries that an application brings. Not for users: any release may change it. */
+/** Puts the exceptions of libraries into words. Not for users: any release may change it. */
 @NullMarked
 package io.quorate.internal.libraries;
 

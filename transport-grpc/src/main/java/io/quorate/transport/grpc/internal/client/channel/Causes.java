@@ -1,7 +1,6 @@
 package io.quorate.transport.grpc.internal.client.channel;
 
 import io.grpc.Status;
-import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.internal.libraries.Thrown;
 import io.quorate.internal.net.PeerText;
 import io.quorate.internal.tls.TlsCauses;
@@ -80,8 +79,7 @@ public final class Causes {
 
     /** An exception with its causes, safe to show. */
     public static String ofThrown(final Throwable thrown) {
-        final String text = PeerText.clean(Thrown.text(thrown));
-        return thrown instanceof LinkageError ? text + ". " + GrpcVersions.advice(Causes.class.getClassLoader()) : text;
+        return PeerText.clean(Thrown.text(thrown));
     }
 
     private static @Nullable String ofThrowable(final @Nullable Throwable thrown) {
