@@ -38,7 +38,6 @@ import io.quorate.load.internal.cli.search.SearchCommand;
 import io.quorate.load.internal.cli.search.SweepCommand;
 import io.quorate.load.internal.cli.target.TargetsCommand;
 import io.quorate.load.internal.config.ConfigDefaults;
-import io.quorate.load.internal.file.FileNames;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
@@ -155,11 +154,11 @@ public final class Quorate implements Runnable {
                 .setOut(new PrintWriter(out.stream(), true, StandardCharsets.UTF_8))
                 .setErr(err);
         try {
-            Arguments.checkFolder(System.getProperty("user.dir"));
+            Arguments.check(System.getProperty("sun.jnu.encoding"), System.getProperty("user.dir"), args);
             // After the check: Java cannot load its security settings in a working directory whose name it cannot
             // decode.
             AddressCache.keepShort();
-            return out.end(execute(commandLine, Arguments.real(args)), err);
+            return out.end(execute(commandLine, args), err);
         } catch (final CommandFailure e) {
             return onFailure(e, err, List.of(args));
         }
@@ -232,7 +231,7 @@ public final class Quorate implements Runnable {
                     "the name is empty: use a file or directory, or . for the current directory");
         }
         try {
-            return FileNames.path(name);
+            return Path.of(name);
         } catch (final IllegalArgumentException e) {
             throw new TypeConversionException(e.getMessage());
         }

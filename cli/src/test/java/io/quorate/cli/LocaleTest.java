@@ -27,28 +27,39 @@ class LocaleTest {
 
     @Test
     @Tag("slow")
-    @Tag("full")
-    void shouldReadArgumentsAndWriteMessagesInUtf8() throws Exception {
-        final Cli.Result result = run(temp, "get", "--target=127.0.0.1:1", "--hash=ключ", "k");
-        assertEquals(ExitCode.USAGE, result.exitCode(), result.toString());
-        assertTrue(result.err().contains("--hash=ключ is unknown"), result.toString());
+    void shouldTakeAKeyOutsideAsciiOnlyWhenTheAdviceIsFollowed() throws Exception {
+        final String[] put = {"put", "--target=quorate+embedded://", "ключ", "v"};
 
-        final Cli.Result config = run(temp, "run", "--print-config", "--target=sim:ü");
+        final Cli.Result refused = run("C", temp, put);
+        assertEquals(ExitCode.USAGE, refused.exitCode(), refused.toString());
+        assertTrue(refused.err().contains("argument 3 is not ASCII"), refused.toString());
+        assertTrue(refused.err().contains("LC_ALL=C.UTF-8"), refused.toString());
+
+        final Cli.Result taken = run("C.UTF-8", temp, put);
+        assertEquals(0, taken.exitCode(), taken.toString());
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("full")
+    void shouldWriteMessagesInUtf8WhenThereIsNoLocale() throws Exception {
+        final Path file = Files.writeString(temp.resolve("run.yaml"), "target: sim:ü\n");
+        final Cli.Result config = run("C", temp, "run", "--print-config", "--config=" + file);
         assertTrue((config.out() + config.err()).contains("sim:ü"), config.toString());
     }
 
     @Test
     void shouldRefuseAFolderWhoseNameJavaCannotRead() throws Exception {
-        final Cli.Result result = run(Files.createDirectory(temp.resolve("dür")), "run", "--target=inprocess");
+        final Cli.Result result = run("C", Files.createDirectory(temp.resolve("dür")), "run", "--target=inprocess");
         assertEquals(ExitCode.USAGE, result.exitCode(), result.toString());
         assertTrue(result.err().contains("LC_ALL=C.UTF-8"), result.toString());
         assertEquals(1, result.err().lines().count(), "no stack trace: " + result);
     }
 
-    private Cli.Result run(final Path folder, final String... args) throws IOException, InterruptedException {
+    private Cli.Result run(final String locale, final Path folder, final String... args) throws IOException, InterruptedException {
         final ProcessBuilder program = new ProcessBuilder(Jvm.command(List.of(Jvm.SHORT_LIVED), Quorate.class, args))
                 .directory(folder.toFile());
-        program.environment().put("LC_ALL", "C");
+        program.environment().put("LC_ALL", locale);
         final Jvm.Result result = Jvm.run(program, temp, Duration.ofMinutes(1));
         return new Cli.Result(result.exitCode(), result.out(), result.err());
     }

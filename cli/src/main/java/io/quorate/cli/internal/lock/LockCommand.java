@@ -11,7 +11,6 @@ import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.Interruption;
 import io.quorate.cli.support.internal.program.Signals;
 import io.quorate.cli.support.internal.program.UsageError;
-import io.quorate.load.internal.file.FileNames;
 import java.io.File;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -148,15 +147,6 @@ public final class LockCommand implements Callable<Integer> {
         }
         if (atLeast.compareTo(LONGEST) > 0) {
             throw new UsageError(spec, "--at-least=" + Durations.text(atLeast) + " must be at most 24h");
-        }
-        final Charset platform = FileNames.platformCharset();
-        if (File.separatorChar == '/'
-                && !platform.equals(StandardCharsets.UTF_8)
-                && !command.stream().allMatch(StandardCharsets.US_ASCII.newEncoder()::canEncode)) {
-            throw new UsageError(
-                    spec,
-                    "Java cannot pass the command on in " + platform + ", the charset of this locale: "
-                            + FileNames.FIX);
         }
     }
 

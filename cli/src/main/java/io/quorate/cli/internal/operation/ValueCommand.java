@@ -1,9 +1,9 @@
 package io.quorate.cli.internal.operation;
 
+import java.nio.file.Path;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.program.FileErrors;
 import io.quorate.cli.support.internal.program.UsageError;
-import io.quorate.load.internal.file.FileNames;
 import io.quorate.node.NodeConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,7 +56,7 @@ abstract class ValueCommand extends OperationCommand {
 
     private byte[] read(final String file, final int limit) {
         final byte[] value;
-        try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(FileNames.path(file))) {
+        try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
             value = in.readNBytes(limit + 1);
         } catch (final IOException e) {
             throw new UsageError(spec, "--value-file=" + file + " cannot be read: " + FileErrors.of(e));

@@ -2,7 +2,6 @@ package io.quorate.load.internal.config;
 
 import io.quorate.internal.files.Excerpt;
 import io.quorate.internal.files.UserFile;
-import io.quorate.load.internal.file.FileNames;
 import io.quorate.load.internal.file.JsonFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +17,7 @@ record ConfigSource(String name, String text) {
 
     static ConfigSource read(final String name) {
         try {
-            final Path file = FileNames.path(name);
+            final Path file = Path.of(name);
             if (Files.isDirectory(file)) {
                 throw new ConfigException(
                         name + " is a directory: use a file in it, for example " + file.resolve("run.json"));

@@ -1,7 +1,6 @@
 package io.quorate.load.internal.plugin;
 
 import io.quorate.internal.files.Secrets;
-import io.quorate.load.internal.file.FileNames;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetOption;
 import java.io.IOException;
@@ -104,7 +103,7 @@ public final class CommonOptions {
         if (name.isEmpty()) {
             throw new IllegalArgumentException(option.name() + "= is empty: name a file, or leave the option out");
         }
-        return FileNames.path(name);
+        return Path.of(name);
     }
 
     private static @Nullable Path file(final Map<String, String> options, final TargetOption option) {

@@ -1,7 +1,6 @@
 package io.quorate.load.internal.workload;
 
 import io.quorate.internal.files.Excerpt;
-import io.quorate.load.internal.file.FileNames;
 import io.quorate.load.internal.file.Lines;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,7 +46,7 @@ final class TraceFile {
         }
         final Path path;
         try {
-            path = FileNames.path(file);
+            path = Path.of(file);
         } catch (final IllegalArgumentException e) {
             throw spec.wrong(String.valueOf(e.getMessage()));
         }

@@ -1,6 +1,6 @@
 package io.quorate.load.internal.ycsb;
 
-import io.quorate.load.internal.file.FileNames;
+import java.nio.file.Path;
 import io.quorate.load.internal.workload.Preset;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -68,9 +68,9 @@ public final class YcsbWorkload {
     public static boolean isFile(final String workload) {
         try {
             if (Preset.yieldsToFile(workload)) {
-                return Files.isRegularFile(FileNames.path(workload));
+                return Files.isRegularFile(Path.of(workload));
             }
-            return !Preset.isName(workload) && !workload.isEmpty() && Files.exists(FileNames.path(workload));
+            return !Preset.isName(workload) && !workload.isEmpty() && Files.exists(Path.of(workload));
         } catch (final IllegalArgumentException e) {
             return false;
         }
@@ -83,7 +83,7 @@ public final class YcsbWorkload {
      * @throws IOException if it cannot be read
      */
     public static YcsbWorkload read(final String file) throws IOException {
-        final YcsbProperties properties = YcsbProperties.read(FileNames.path(file));
+        final YcsbProperties properties = YcsbProperties.read(Path.of(file));
         final String kind = properties.text("workload", "core");
         if (!kind.equals("core") && !kind.endsWith(".CoreWorkload")) {
             throw properties.wrong(

@@ -269,7 +269,7 @@ class KeyChoiceTest {
         assertTraceFault("trace:", "no file is named");
         assertTraceFault("trace:" + temp.resolve("missing"), "there is no such file");
         assertTraceFault("trace:" + temp, "the file cannot be read: " + temp + " is a directory");
-        assertTraceFault("trace:a\0b", "this is not a valid file name");
+        assertTraceFault("trace:a\0b", "Nul character not allowed");
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.load.internal.cli.session.KeyHistory;
 import io.quorate.load.internal.config.LaterOptions;
 import io.quorate.load.internal.counter.CreateCheck;
-import io.quorate.load.internal.file.FileNames;
 import io.quorate.load.internal.guard.ServerWatch;
 import io.quorate.load.internal.recorded.Members;
 import io.quorate.load.internal.trace.Trace;
@@ -207,7 +206,7 @@ public final class CleanCommand implements Callable<Integer> {
     private Eraser cleanReplay(final SavedRun saved) throws InterruptedException {
         final JsonObject told = Members.object(saved.json(), "trace");
         final Trace trace = Trace.scan(
-                FileNames.path(String.valueOf(saved.option("trace"))),
+                Path.of(String.valueOf(saved.option("trace"))),
                 new Trace.Limit((long) Members.number(told, "operations", Double.MAX_VALUE), Long.MAX_VALUE),
                 Runtime.getRuntime().maxMemory());
         // A folder must not have the keys in any file of this machine sent to its author.

@@ -1,7 +1,6 @@
 package io.quorate.load.internal.cli.report;
 
 import io.quorate.load.internal.config.RecordedOptions;
-import io.quorate.load.internal.file.FileNames;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,7 +19,7 @@ public final class SavedOptions {
         if (!(command.userObject() instanceof VerifyCommand || command.userObject() instanceof CleanCommand)) {
             return null;
         }
-        final Path path = FileNames.path(folder);
+        final Path path = Path.of(folder);
         return new SavedOptions(
                 SavedRun.read(command, path, CleanCommand.files(command, path).get(0)));
     }

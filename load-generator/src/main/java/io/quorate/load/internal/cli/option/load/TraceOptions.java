@@ -1,10 +1,10 @@
 package io.quorate.load.internal.cli.option.load;
 
+import java.nio.file.Path;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.load.internal.config.ConfigDefaults;
 import io.quorate.load.internal.config.ResolvedConfig;
-import io.quorate.load.internal.file.FileNames;
 import io.quorate.load.internal.trace.Trace;
 import io.quorate.load.internal.trace.TraceException;
 import io.quorate.load.internal.workload.Replay;
@@ -112,7 +112,7 @@ public final class TraceOptions {
         final Trace trace;
         try {
             trace = Trace.scan(
-                    FileNames.path(Objects.requireNonNull(file)),
+                    Path.of(Objects.requireNonNull(file)),
                     limit,
                     Runtime.getRuntime().maxMemory());
         } catch (final TraceException | IllegalArgumentException e) {
