@@ -141,6 +141,7 @@
     <spring-session.version>3.5.0</spring-session.version>
     <shedlock.version>6.10.0</shedlock.version>
     <ycsb.version>0.17.0</ycsb.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <zstd-jni.version>1.5.7-9</zstd-jni.version>
     <uplot.version>1.6.30</uplot.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
@@ -533,6 +534,11 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>uplot</artifactId>
         <version>${uplot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>

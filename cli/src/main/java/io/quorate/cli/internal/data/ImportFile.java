@@ -1,9 +1,9 @@
 package io.quorate.cli.internal.data;
 
+import io.quorate.load.internal.file.SavedText;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
-import io.quorate.internal.files.UserText;
 import io.quorate.load.internal.file.Compression;
 import io.quorate.load.internal.file.Lines;
 import io.quorate.validation.KeyValuePolicy;
@@ -60,7 +60,7 @@ final class ImportFile {
         try {
             this.lines = new Lines(
                     name,
-                    UserText.markingReader(Compression.unpacked(bytes)),
+                    SavedText.reader(Compression.unpacked(bytes)),
                     CHARS_PER_BYTE * (policy.maxKeyBytes() + policy.maxValueBytes()) + SPARE_CHARS);
         } catch (final IOException e) {
             throw Compression.isDamage(e) ? new IOException(Compression.explain(e, 0), e) : e;

@@ -1,6 +1,8 @@
 package io.quorate.load.internal.file;
 
-import io.quorate.internal.files.UserText;
+import java.nio.charset.StandardCharsets;
+import java.io.InputStreamReader;
+import org.apache.commons.io.function.IOFunction;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +42,7 @@ public final class Lines implements Closeable {
     /** Each line costs its characters and {@code lineCost}; {@code tooLarge} says why the sum must not exceed {@code maxCost}. */
     private record Limits(int longestLine, int lineCost, long maxCost, String tooLarge) {}
 
-    private Lines(final Path file, final Limits limits) throws IOException {
+    private Lines(final Path file, final Limits limits, final IOFunction<InputStream, Reader> decoder) throws IOException {
         this.file = file.toString();
         this.limits = limits;
         if (Files.isDirectory(file)) {
@@ -52,7 +54,7 @@ public final class Lines implements Closeable {
         }
         final InputStream bytes = Files.newInputStream(file);
         try {
-            this.in = UserText.reader(bytes);
+            this.in = decoder.apply(bytes);
         } catch (final IOException e) {
             bytes.close();
             throw e;
@@ -67,7 +69,7 @@ public final class Lines implements Closeable {
     }
 
     /**
-     * Opens a file whose lines are not kept.
+     * Opens a file whose lines are not kept. Check those that matter with {@link SavedText#isText}.
      *
      * @param longestLine limit of a line, in characters
      * @return its lines, to be closed
@@ -75,7 +77,7 @@ public final class Lines implements Closeable {
      */
     public static Lines open(final Path file, final int longestLine, final int maxMebibytes) throws IOException {
         return new Lines(
-                file, new Limits(longestLine, 1, (long) maxMebibytes << 20, "is larger than " + maxMebibytes + " MiB"));
+                file, new Limits(longestLine, 1, (long) maxMebibytes << 20, "is larger than " + maxMebibytes + " MiB"), SavedText::reader);
     }
 
     /**
@@ -88,7 +90,9 @@ public final class Lines implements Closeable {
         final long maxBytes = Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP;
         final String tooLarge = "needs more than " + (maxBytes >> 20)
                 + " MiB, a third of the Java heap: raise -Xmx in QUORATE_JAVA_OPTS";
-        return new Lines(file, new Limits(LONGEST_OF_A_RUN, KEPT_LINE_BYTES, maxBytes, tooLarge));
+        return new Lines(file, new Limits(LONGEST_OF_A_RUN, KEPT_LINE_BYTES, maxBytes, tooLarge),
+// A run that was killed may end within a character.
+bytes -> new InputStreamReader(SavedText.asUtf8(bytes), StandardCharsets.UTF_8));
     }
 
     /**

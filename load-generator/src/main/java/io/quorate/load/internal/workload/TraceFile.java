@@ -1,5 +1,6 @@
 package io.quorate.load.internal.workload;
 
+import io.quorate.load.internal.file.SavedText;
 import io.quorate.internal.files.Excerpt;
 import io.quorate.load.internal.file.Lines;
 import java.io.IOException;
@@ -72,6 +73,9 @@ final class TraceFile {
                 }
                 add(key, lines.number());
             } else if (key == TraceLine.WRONG || (key == TraceLine.HEADING && count > 0)) {
+                if (!SavedText.isText(line)) {
+                    throw spec.wrong("line " + lines.number() + " " + SavedText.NO_TEXT);
+                }
                 throw spec.wrong("line " + lines.number() + ", \"" + Excerpt.of(line.strip(), LONGEST_SHOWN)
                         + "\", is not a whole number of 0 to " + Integer.MAX_VALUE);
             }

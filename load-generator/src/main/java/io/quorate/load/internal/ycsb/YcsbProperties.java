@@ -1,5 +1,6 @@
 package io.quorate.load.internal.ycsb;
 
+import io.quorate.load.internal.file.SavedText;
 import io.quorate.internal.files.Excerpt;
 import io.quorate.load.internal.file.Lines;
 import java.io.IOException;
@@ -39,6 +40,9 @@ final class YcsbProperties {
                 final String plain = line.replaceAll("[\\p{Z}\\x{feff}\\x1a]", " ");
                 final boolean isComment =
                         text.isEmpty() && COMMENT.matcher(plain).lookingAt();
+                if (!isComment && !SavedText.isText(line)) {
+                    throw new IllegalArgumentException("line " + lines.number() + " " + SavedText.NO_TEXT);
+                }
                 text.append(plain);
                 if (!isComment && isContinued(plain)) {
                     text.append('\n');

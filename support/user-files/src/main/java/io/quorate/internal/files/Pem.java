@@ -1,5 +1,6 @@
 package io.quorate.internal.files;
 
+import java.nio.charset.CodingErrorAction;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
@@ -86,12 +87,8 @@ public final class Pem {
     }
 
     private static List<Block> blocks(final Path file) throws IOException {
-        final StringWriter decoded = new StringWriter();
         // The comments in bundles of authorities come in any encoding.
-        try (Reader in = UserText.reader(new ByteArrayInputStream(UserFile.TLS.bytes(file)))) {
-            in.transferTo(decoded);
-        }
-        final String text = decoded.toString();
+        final String text = UserFile.decode(UserFile.TLS.bytes(file), CodingErrorAction.REPLACE);
         final List<Block> blocks = new ArrayList<>();
         final Matcher begin = BEGIN.matcher(text);
         int from = 0;

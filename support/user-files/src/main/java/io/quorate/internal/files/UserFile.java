@@ -1,10 +1,10 @@
 package io.quorate.internal.files;
 
-import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.charset.CodingErrorAction;
+import java.nio.ByteBuffer;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.Reader;
-import java.io.StringWriter;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -57,13 +57,24 @@ public enum UserFile {
      * @return the text, without a byte order mark, and with a line feed for every kind of line break
      */
     public static String text(final Path file, final String content, final int maxBytes) throws IOException {
-        final StringWriter text = new StringWriter();
-        try (Reader in = UserText.strictReader(new ByteArrayInputStream(bytes(file, content, maxBytes)))) {
-            in.transferTo(text);
+        try {
+            return decode(bytes(file, content, maxBytes), CodingErrorAction.REPORT)
+                    .replace("\r\n", "\n")
+                    .replace('\r', '\n');
         } catch (final CharacterCodingException e) {
             throw new IOException(file + " is not text in UTF-8: save it in that encoding", e);
         }
-        return text.toString().replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    /** Decodes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. No mark stays at the start of a line. */
+    static String decode(final byte[] bytes, final CodingErrorAction onMalformed) throws CharacterCodingException {
+        final int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
+        return (mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+                .newDecoder()
+                .onMalformedInput(onMalformed)
+                .decode(ByteBuffer.wrap(bytes))
+                .toString()
+                .replaceAll("(?m)^\ufeff+", "");
     }
 
     private static byte[] bytes(final Path file, final String content, final int maxBytes) throws IOException {

@@ -27,6 +27,7 @@ class SecretsTest {
                     Secrets.read(Files.write(temp.resolve("secret"), saved.getValue())),
                     saved.getKey());
         }
+        assertEquals("s", Secrets.read(Files.writeString(temp.resolve("secret"), "\ufeff\n\ufeff\ufeffs")));
         assertEquals("", Secrets.read(Files.writeString(temp.resolve("secret"), "")));
     }
 
