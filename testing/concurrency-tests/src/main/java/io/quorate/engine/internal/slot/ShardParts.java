@@ -16,7 +16,7 @@ final class ShardParts {
     static final AdmissionGate IN_FLIGHT = new AdmissionGate(1, 1, ENV);
     static final SendWindow WINDOW =
             new SendWindows(() -> 1, new AdaptiveLimit.Settings(1, false), 0).of(SizeClass.SMALL);
-    static final ClientMetrics METRICS = new ClientMetrics(new NoGauges(, 0, 0, 0));
+    static final ClientMetrics METRICS = new ClientMetrics(new NoGauges());
     static final GuardedListener LISTENER = new GuardedListener(ClientListener.NONE, METRICS);
 
     private ShardParts() {}
@@ -32,7 +32,7 @@ final class ShardParts {
 
     private record NoGauges(int inFlight, long inFlightBytes, int lingering, int pendingRepairs, int stuckThreads, int sendWindow, int atomicSendWindow) implements Gauges {
         NoGauges() {
-            this(0, 0, 0, 0);
+            this(0, 0, 0, 0, 0, 0, 0);
         }
     }
 }
