@@ -63,7 +63,7 @@ final class GuardRemarks {
     }
 
     static String adviceOn(final ServerSpace server) {
-        return server.keyCount() == ServerSpace.UNKNOWN_KEYS
+        return Room.keepsHistory(server)
                 ? "free space by 'quorate clean' and then a compaction and a defragmentation, or add --allow-overflow if the server may become read-only"
                 : "remove the keys of loads with 'quorate clean', or add --allow-overflow if other keys may be lost";
     }

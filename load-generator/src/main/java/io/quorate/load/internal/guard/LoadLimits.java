@@ -4,7 +4,6 @@ import io.quorate.load.internal.engine.LoadPlan;
 import io.quorate.load.internal.engine.OperationCheck;
 import io.quorate.load.internal.guard.ServerWatch.Traffic;
 import io.quorate.load.internal.guard.ServerWatch.Use;
-import io.quorate.load.internal.workload.OperationSizes;
 import io.quorate.load.internal.workload.Workload;
 import io.quorate.target.ServerSpace;
 import io.quorate.target.ServerState;
@@ -45,8 +44,12 @@ final class LoadLimits {
         allowsLargeReads = isAllowed;
     }
 
-    /** {@code found} has the lengths of the values that were read before the load. */
-    InFlightCap capOf(
+    /**
+     * Looks at the servers, and sets the cap and the budget of a load. It stops the load if not even one operation fits.
+     *
+     * @param found the lengths of the values that were read before the load
+     */
+    InFlightCap limit(
             final LoadPlan plan,
             final boolean isPreloaded,
             final IntSummaryStatistics found,
@@ -54,56 +57,21 @@ final class LoadLimits {
         if (!monitor.isGuarding()) {
             return InFlightCap.NONE;
         }
-        final long operations = plan.closed() ? plan.operations() : plan.maxInsertingOperations();
-        final OperationSizes sizes =
-                OperationSizes.of(plan.workload(), operations, isPreloaded ? new IntSummaryStatistics() : found);
+        final Demand demand = Demand.of(plan, isPreloaded, found, connectionsPerClient);
         final ServerMonitor.Look look = monitor.look();
-        final long connections = (long) plan.clients() * connectionsPerClient;
         if (!monitor.countsBuffers()) {
-            return sizes.written() != null
-                    ? InFlightCap.of(sizes, connections, false, look.roomBytes())
-                    : InFlightCap.NONE;
+            return demand.capWithoutBuffers(look);
         }
-        final InFlightCap cap = InFlightCap.of(sizes, connections, true, look.roomAfterLoadBytes());
-        final OverwriteGrowth overwrites = overwritesOf(
-                plan.workload(),
-                isPreloaded || found.getCount() > 0,
-                (long) Math.min(plan.clients(), cap.operations()) * connectionsPerClient,
-                look);
-        budget = new Budget(
-                Math.min(cap.roomBytes() / 2, bufferBytesOf(plan.maxInFlight(), connections, sizes)),
-                look.fullest(),
-                overwrites);
+        final InFlightCap cap = demand.capWithBuffers(look);
+        final OverwriteGrowth overwrites = demand.overwrites(cap, look, traffic.generators());
+        budget = new Budget(demand.bufferBytes(cap), look.fullest(), overwrites);
         monitor.follow(overwrites);
-        admits(Math.max(Costs.buffered(sizes.largestRead()), Costs.written(sizes.largestWrite())));
+        admits(demand.largestOperationBytes());
         return cap;
     }
 
-    private static long bufferBytesOf(final int operations, final long connections, final OperationSizes sizes) {
-        final OperationSizes.Values written = sizes.written();
-        return Math.max(
-                (long) InFlightCap.repliesOf(operations, sizes, connections),
-                written == null ? 0 : operations * Costs.buffered(written.usual()));
-    }
-
-    private @Nullable OverwriteGrowth overwritesOf(
-            final Workload workload, final boolean keysExist, final long connections, final ServerMonitor.Look look) {
-        final Room.Reading first = look.fullest();
-        if (first == null
-                || !OverwriteGrowth.isPossibleIn(workload)
-                || connections * Costs.written(workload.valueSizes().max())
-                        <= look.roomBytes() / LookSchedule.STEP_SHARE) {
-            return null;
-        }
-        final OverwriteGrowth growth = new OverwriteGrowth(workload, keysExist, connections, traffic.generators());
-        growth.onLook(0, first.space().freeBytes());
-        return growth;
-    }
-
     OperationCheck counting(final OperationCheck check, final Workload workload, final boolean isPreloaded) {
-        // Such a server, etcd, keeps the values that are overwritten.
-        final boolean keepsHistory = ServerState.spaceOf(monitor.atStart()).stream()
-                .anyMatch(server -> server.keyCount() == ServerSpace.UNKNOWN_KEYS);
+        final boolean keepsHistory = ServerState.spaceOf(monitor.atStart()).stream().anyMatch(Room::keepsHistory);
         final OverwriteGrowth overwrites = budget.overwrites();
         final boolean mayGrow = keepsHistory
                 || !isPreloaded
@@ -112,7 +80,7 @@ final class LoadLimits {
                 || workload.replay() != null
                 || workload.mix().addsKeys();
         return monitor.isGuarding() && mayGrow && workload.mix().writes()
-                ? new WriteCounter(this, keepsHistory ? Integer.MIN_VALUE : workload.keyCount(), overwrites, check)
+                ? new WriteCounter(this, keepsHistory ? WriteCounter.EVERY_KEY_IS_NEW : workload.keyCount(), overwrites, check)
                 : check;
     }
 

@@ -98,4 +98,9 @@ final class Room {
                 .min()
                 .orElse(Long.MAX_VALUE);
     }
+
+    /** Whether a server keeps the values that are overwritten, as etcd does. Its keys say nothing of its space, so it tells no count. */
+    static boolean keepsHistory(final ServerSpace server) {
+        return server.keyCount() == ServerSpace.UNKNOWN_KEYS;
+    }
 }

@@ -269,7 +269,7 @@ final class ServerMonitor {
         final long step =
                 state.accounting() == ServerState.Accounting.DATA_AND_BUFFERS ? Costs.NOISE_BYTES : reading.stepBytes();
         final boolean hasGrown = reading.firstFreeBytes() - server.freeBytes() > Costs.NOISE_BYTES
-                || server.keyCount() == ServerSpace.UNKNOWN_KEYS;
+                || Room.keepsHistory(server);
         if (traffic.use() == Use.WRITES
                 && hasGrown
                 && !isConnecting

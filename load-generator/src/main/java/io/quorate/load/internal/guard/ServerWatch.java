@@ -135,8 +135,8 @@ public final class ServerWatch implements AutoCloseable {
     }
 
     /** Sets the cap, once the clients are connected and the keys written. There is a {@link #problem} if not even one operation fits. */
-    public InFlightCap capOf(final LoadPlan plan, final boolean isPreloaded, final int connectionsPerClient) {
-        return limits.capOf(plan, isPreloaded, throttle.found(), connectionsPerClient);
+    public InFlightCap limit(final LoadPlan plan, final boolean isPreloaded, final int connectionsPerClient) {
+        return limits.limit(plan, isPreloaded, throttle.found(), connectionsPerClient);
     }
 
     /** {@return the same check, which also counts the writes of a load that may grow} */

@@ -16,6 +16,9 @@ record WriteCounter(
         LoadLimits limits, int firstNewKey, @Nullable OverwriteGrowth growth, OperationCheck check)
         implements OperationCheck {
 
+    /** The {@code firstNewKey} with which overwrites take new space too. */
+    static final int EVERY_KEY_IS_NEW = Integer.MIN_VALUE;
+
     private static boolean writes(final PlannedOperation operation) {
         final OperationType action = operation.action();
         return action.writesValue() || !action.isOnValue();

@@ -121,7 +121,7 @@ final class OverwriteGrowthTest {
                 new ServerWatch.Traffic(workload, ServerWatch.Use.WRITES, generators),
                 true,
                 line -> {});
-        watch.capOf(
+        watch.limit(
                 LoadPlan.builder(workload, Schedule.poisson(1, 100))
                         .durationNs(1_000_000_000)
                         .build(),

@@ -110,7 +110,7 @@ public final class LoadSession implements AutoCloseable {
 
     /** Sets the in-flight cap for the largest load, after any preload, and returns that load within it. Fails with {@link CommandFailure}. */
     public LoadPlan fit(final LoadPlan asked) {
-        cap = space.capOf(asked, hasPreloaded, SpaceGuard.connectionsOf(target));
+        cap = space.limit(asked, hasPreloaded, SpaceGuard.connectionsOf(target));
         requireSpace();
         if (cap.operations() < asked.maxInFlight()) {
             output.say(cap.describe(asked));
