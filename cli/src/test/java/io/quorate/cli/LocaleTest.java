@@ -56,7 +56,8 @@ class LocaleTest {
         assertEquals(1, result.err().lines().count(), "no stack trace: " + result);
     }
 
-    private Cli.Result run(final String locale, final Path folder, final String... args) throws IOException, InterruptedException {
+    private Cli.Result run(final String locale, final Path folder, final String... args)
+            throws IOException, InterruptedException {
         final ProcessBuilder program = new ProcessBuilder(Jvm.command(List.of(Jvm.SHORT_LIVED), Quorate.class, args))
                 .directory(folder.toFile());
         program.environment().put("LC_ALL", locale);

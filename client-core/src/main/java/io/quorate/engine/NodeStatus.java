@@ -33,5 +33,4 @@ public record NodeStatus(
         @Nullable String noVote,
         LatencySnapshot replyLatency,
         @Nullable NodeSpace space,
-        OptionalLong clockOffsetMs) {
-}
+        OptionalLong clockOffsetMs) {}

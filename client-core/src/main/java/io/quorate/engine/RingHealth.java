@@ -23,5 +23,4 @@ public record RingHealth(
         int members,
         long lastUpdatedWallMs,
         long lastSuccessAgoNs,
-        int failuresInRow) {
-}
+        int failuresInRow) {}

@@ -1,6 +1,5 @@
 package io.quorate.ring;
 
-
 /**
  * The hash that places member tokens and keys on the ring. Must be the same for all clients and nodes of a cluster.
  *

@@ -1,6 +1,5 @@
 package io.quorate.validation;
 
-import io.quorate.validation.internal.KeyText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -45,6 +45,5 @@ record QuorateCacheProperties(
             @Nullable Duration timeToLive,
             @Nullable DataSize localSize,
             @Nullable Duration maxStaleness,
-            @Nullable Boolean refreshAhead) {
-    }
+            @Nullable Boolean refreshAhead) {}
 }

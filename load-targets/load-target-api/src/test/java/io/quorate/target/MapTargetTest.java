@@ -48,7 +48,8 @@ class MapTargetTest {
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(1),
                 1,
-                TargetEvents.NONE, null);
+                TargetEvents.NONE,
+                null);
         try (Target target = new MapTargetProvider().create(config)) {
             target.connect();
             final Target.Call call = target.newCall(new Caller());

@@ -35,7 +35,8 @@ class TargetConfigTest {
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(5),
                 64,
-                TargetEvents.NONE, null);
+                TargetEvents.NONE,
+                null);
     }
 
     @Test

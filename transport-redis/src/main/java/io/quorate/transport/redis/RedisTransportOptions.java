@@ -53,7 +53,8 @@ public record RedisTransportOptions(
             20_000,
             Math.min(4, Math.max(1, Runtime.getRuntime().availableProcessors() / 2)),
             TimeUnit.SECONDS.toNanos(3),
-            TimeUnit.SECONDS.toNanos(5), null);
+            TimeUnit.SECONDS.toNanos(5),
+            null);
 
     /**
      * How to encrypt connections.

@@ -1,11 +1,11 @@
 package io.quorate.cli.internal.data;
 
-import io.quorate.load.internal.file.SavedText;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import io.quorate.load.internal.file.Compression;
 import io.quorate.load.internal.file.Lines;
+import io.quorate.load.internal.file.SavedText;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.validation.internal.KeyText;
 import java.io.IOException;

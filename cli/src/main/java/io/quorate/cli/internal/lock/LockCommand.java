@@ -11,8 +11,6 @@ import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.Interruption;
 import io.quorate.cli.support.internal.program.Signals;
 import io.quorate.cli.support.internal.program.UsageError;
-import java.io.File;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.quorate.cli.internal.operation;
 
-import java.nio.file.Path;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.program.FileErrors;
 import io.quorate.cli.support.internal.program.UsageError;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

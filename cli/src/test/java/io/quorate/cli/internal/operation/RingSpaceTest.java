@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.OptionalLong;
 import io.quorate.QuorateClient;
 import io.quorate.cli.Cli;
 import io.quorate.cli.TestNodes;
@@ -20,6 +19,7 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +110,7 @@ class RingSpaceTest {
     }
 
     private static NodeStatus status(final String name, final @Nullable NodeSpace space) {
-        return new NodeStatus(name, name, true, false, false, 0, 0, null, null, LatencySnapshot.empty(), space, OptionalLong.empty());
+        return new NodeStatus(
+                name, name, true, false, false, 0, 0, null, null, LatencySnapshot.empty(), space, OptionalLong.empty());
     }
 }

@@ -51,5 +51,13 @@ class RetryBudgetTest {
         return spent;
     }
 
-    private record FixedGauges(int inFlight, long inFlightBytes, int lingering, int pendingRepairs, int stuckThreads, int sendWindow, int atomicSendWindow) implements Gauges {}
+    private record FixedGauges(
+            int inFlight,
+            long inFlightBytes,
+            int lingering,
+            int pendingRepairs,
+            int stuckThreads,
+            int sendWindow,
+            int atomicSendWindow)
+            implements Gauges {}
 }

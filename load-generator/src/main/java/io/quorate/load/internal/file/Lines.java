@@ -1,16 +1,16 @@
 package io.quorate.load.internal.file;
 
-import java.nio.charset.StandardCharsets;
-import java.io.InputStreamReader;
-import org.apache.commons.io.function.IOFunction;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,8 @@ public final class Lines implements Closeable {
     /** Each line costs its characters and {@code lineCost}; {@code tooLarge} says why the sum must not exceed {@code maxCost}. */
     private record Limits(int longestLine, int lineCost, long maxCost, String tooLarge) {}
 
-    private Lines(final Path file, final Limits limits, final IOFunction<InputStream, Reader> decoder) throws IOException {
+    private Lines(final Path file, final Limits limits, final IOFunction<InputStream, Reader> decoder)
+            throws IOException {
         this.file = file.toString();
         this.limits = limits;
         if (Files.isDirectory(file)) {
@@ -77,7 +78,9 @@ public final class Lines implements Closeable {
      */
     public static Lines open(final Path file, final int longestLine, final int maxMebibytes) throws IOException {
         return new Lines(
-                file, new Limits(longestLine, 1, (long) maxMebibytes << 20, "is larger than " + maxMebibytes + " MiB"), SavedText::reader);
+                file,
+                new Limits(longestLine, 1, (long) maxMebibytes << 20, "is larger than " + maxMebibytes + " MiB"),
+                SavedText::reader);
     }
 
     /**
@@ -90,9 +93,11 @@ public final class Lines implements Closeable {
         final long maxBytes = Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP;
         final String tooLarge = "needs more than " + (maxBytes >> 20)
                 + " MiB, a third of the Java heap: raise -Xmx in QUORATE_JAVA_OPTS";
-        return new Lines(file, new Limits(LONGEST_OF_A_RUN, KEPT_LINE_BYTES, maxBytes, tooLarge),
-// A run that was killed may end within a character.
-bytes -> new InputStreamReader(SavedText.asUtf8(bytes), StandardCharsets.UTF_8));
+        return new Lines(
+                file,
+                new Limits(LONGEST_OF_A_RUN, KEPT_LINE_BYTES, maxBytes, tooLarge),
+                // A run that was killed may end within a character.
+                bytes -> new InputStreamReader(SavedText.asUtf8(bytes), StandardCharsets.UTF_8));
     }
 
     /**

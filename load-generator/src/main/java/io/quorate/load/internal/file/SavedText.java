@@ -33,19 +33,19 @@ public final class SavedText {
         if (!bytes.hasBOM() || bytes.hasBOM(ByteOrderMark.UTF_8)) {
             return bytes;
         }
-        final Reader text =
-                new InputStreamReader(bytes, Charset.forName(bytes.getBOMCharsetName()).newDecoder()) {
-                    @Override
-                    public int read(final char[] into, final int offset, final int length) throws IOException {
-                        try {
-                            return super.read(into, offset, length);
-                        } catch (final CharacterCodingException e) {
-                            throw new IOException(
-                                    "the file begins as UTF-16, but is cut off or goes on in another encoding: save it as UTF-8",
-                                    e);
-                        }
-                    }
-                };
+        final Reader text = new InputStreamReader(
+                bytes, Charset.forName(bytes.getBOMCharsetName()).newDecoder()) {
+            @Override
+            public int read(final char[] into, final int offset, final int length) throws IOException {
+                try {
+                    return super.read(into, offset, length);
+                } catch (final CharacterCodingException e) {
+                    throw new IOException(
+                            "the file begins as UTF-16, but is cut off or goes on in another encoding: save it as UTF-8",
+                            e);
+                }
+            }
+        };
         return ReaderInputStream.builder()
                 .setReader(text)
                 .setCharset(StandardCharsets.UTF_8)

@@ -23,7 +23,9 @@ record Demand(LoadPlan plan, OperationSizes sizes, boolean keysExist, int connec
 
     /** The cap for servers whose room only data takes. */
     InFlightCap capWithoutBuffers(final ServerMonitor.Look look) {
-        return sizes.written() == null ? InFlightCap.NONE : InFlightCap.of(sizes, connections(), false, look.roomBytes());
+        return sizes.written() == null
+                ? InFlightCap.NONE
+                : InFlightCap.of(sizes, connections(), false, look.roomBytes());
     }
 
     /** The cap for servers whose room the buffers of connections take too. */

@@ -71,7 +71,8 @@ final class LoadLimits {
     }
 
     OperationCheck counting(final OperationCheck check, final Workload workload, final boolean isPreloaded) {
-        final boolean keepsHistory = ServerState.spaceOf(monitor.atStart()).stream().anyMatch(Room::keepsHistory);
+        final boolean keepsHistory =
+                ServerState.spaceOf(monitor.atStart()).stream().anyMatch(Room::keepsHistory);
         final OverwriteGrowth overwrites = budget.overwrites();
         final boolean mayGrow = keepsHistory
                 || !isPreloaded
@@ -80,7 +81,8 @@ final class LoadLimits {
                 || workload.replay() != null
                 || workload.mix().addsKeys();
         return monitor.isGuarding() && mayGrow && workload.mix().writes()
-                ? new WriteCounter(this, keepsHistory ? WriteCounter.EVERY_KEY_IS_NEW : workload.keyCount(), overwrites, check)
+                ? new WriteCounter(
+                        this, keepsHistory ? WriteCounter.EVERY_KEY_IS_NEW : workload.keyCount(), overwrites, check)
                 : check;
     }
 

@@ -268,8 +268,8 @@ final class ServerMonitor {
         // The next step may be as large as the last one, unless that may have been buffers.
         final long step =
                 state.accounting() == ServerState.Accounting.DATA_AND_BUFFERS ? Costs.NOISE_BYTES : reading.stepBytes();
-        final boolean hasGrown = reading.firstFreeBytes() - server.freeBytes() > Costs.NOISE_BYTES
-                || Room.keepsHistory(server);
+        final boolean hasGrown =
+                reading.firstFreeBytes() - server.freeBytes() > Costs.NOISE_BYTES || Room.keepsHistory(server);
         if (traffic.use() == Use.WRITES
                 && hasGrown
                 && !isConnecting

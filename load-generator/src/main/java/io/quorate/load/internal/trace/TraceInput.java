@@ -1,7 +1,7 @@
 package io.quorate.load.internal.trace;
 
-import io.quorate.load.internal.file.SavedText;
 import io.quorate.load.internal.file.Compression;
+import io.quorate.load.internal.file.SavedText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

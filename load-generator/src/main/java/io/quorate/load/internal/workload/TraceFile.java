@@ -1,8 +1,8 @@
 package io.quorate.load.internal.workload;
 
-import io.quorate.load.internal.file.SavedText;
 import io.quorate.internal.files.Excerpt;
 import io.quorate.load.internal.file.Lines;
+import io.quorate.load.internal.file.SavedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;

@@ -1,8 +1,8 @@
 package io.quorate.load.internal.ycsb;
 
-import io.quorate.load.internal.file.SavedText;
 import io.quorate.internal.files.Excerpt;
 import io.quorate.load.internal.file.Lines;
+import io.quorate.load.internal.file.SavedText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.math.BigDecimal;

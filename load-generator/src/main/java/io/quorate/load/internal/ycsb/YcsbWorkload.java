@@ -1,12 +1,12 @@
 package io.quorate.load.internal.ycsb;
 
-import java.nio.file.Path;
 import io.quorate.load.internal.workload.Preset;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

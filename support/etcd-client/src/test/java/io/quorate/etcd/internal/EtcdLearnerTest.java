@@ -82,7 +82,8 @@ class EtcdLearnerTest {
                                 voter.addresses().get(0)),
                         null,
                         null,
-                        null, null))) {
+                        null,
+                        null))) {
             isLearner.set(true);
 
             put(client, "written");

@@ -186,8 +186,8 @@ class RealServerTest {
                 "--tls-cert-file", both.certificate().toString(),
                 "--tls-key-file", both.key().toString(),
                 "--tls-ca-cert-file", authority.certificate().toString())) {
-            final RedisServer encrypted =
-                    new RedisServer("127.0.0.1", port, null, null, RedisTls.of(ca, both.certificate(), both.key()), 0, null);
+            final RedisServer encrypted = new RedisServer(
+                    "127.0.0.1", port, null, null, RedisTls.of(ca, both.certificate(), both.key()), 0, null);
             failure(encrypted);
 
             Files.copy(authority.certificate(), ca, StandardCopyOption.REPLACE_EXISTING);

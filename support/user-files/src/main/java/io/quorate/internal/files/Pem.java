@@ -1,10 +1,8 @@
 package io.quorate.internal.files;
 
-import java.nio.charset.CodingErrorAction;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringWriter;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;

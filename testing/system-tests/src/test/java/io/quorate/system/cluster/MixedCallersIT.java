@@ -71,7 +71,17 @@ class MixedCallersIT {
                     .write(members, RedisDurability.FORGETFUL, RedisTransportOptions.DEFAULT, env);
             for (final int loops : LOOPS) {
                 final RedisTransportOptions options = new RedisTransportOptions(
-                        null, null, null, "q:", 256, 1 << 20, 20_000, loops, PATIENCE.toNanos(), PATIENCE.toNanos(), null);
+                        null,
+                        null,
+                        null,
+                        "q:",
+                        256,
+                        1 << 20,
+                        20_000,
+                        loops,
+                        PATIENCE.toNanos(),
+                        PATIENCE.toNanos(),
+                        null);
                 run("redis-" + loops, QuorateClient.builder().seeds(seeds).transport(RedisTransport.create(options)));
             }
         }

@@ -26,7 +26,9 @@ final class FalseRings {
                         .text(),
                 ring.updatedAtMs(),
                 ring.roster(),
-                ring.cluster(), null, 0);
+                ring.cluster(),
+                null,
+                0);
     }
 
     /** A copy of a node's reply, with another ring state in it. */

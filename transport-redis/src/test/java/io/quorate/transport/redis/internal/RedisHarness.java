@@ -58,7 +58,8 @@ final class RedisHarness implements ReplicaHarness {
                 OPTIONS.maxInFlight(),
                 loops,
                 OPTIONS.dialTimeoutNs(),
-                OPTIONS.silenceNs(), null);
+                OPTIONS.silenceNs(),
+                null);
     }
 
     @Override

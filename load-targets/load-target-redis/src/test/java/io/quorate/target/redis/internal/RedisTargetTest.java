@@ -367,7 +367,8 @@ class RedisTargetTest {
                         TIMEOUT,
                         TIMEOUT,
                         1,
-                        (a, b, c) -> {}, null));
+                        (a, b, c) -> {},
+                        null));
         assertInvalid("db=-1 must be 0", config("redis", "a:1", "", Map.of("db", "-1"), null));
         assertInvalid("/x must be the number", config("redis", "a:1", "x", Map.of(), null));
         assertInvalid("given twice", config("redis", "a:1", "1", Map.of("db", "1"), null));
@@ -440,6 +441,7 @@ class RedisTargetTest {
                 timeout,
                 TIMEOUT,
                 100,
-                (kind, node, detail) -> events.add(kind + " " + detail), null);
+                (kind, node, detail) -> events.add(kind + " " + detail),
+                null);
     }
 }

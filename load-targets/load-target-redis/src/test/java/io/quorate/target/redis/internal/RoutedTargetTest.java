@@ -97,7 +97,8 @@ class RoutedTargetTest {
                     if (kind.equals("new-primary")) {
                         newPrimaries.add(node);
                     }
-                }, null));
+                },
+                null));
         open.add(target);
         target.connect();
         if (target instanceof NodeReporter reporter) {

@@ -30,7 +30,15 @@ final class ShardParts {
         return new Shards(List.of(loop), slots, new AdmissionGate(1, 1, ENV), WINDOW, 1, ENV, METRICS, LISTENER);
     }
 
-    private record NoGauges(int inFlight, long inFlightBytes, int lingering, int pendingRepairs, int stuckThreads, int sendWindow, int atomicSendWindow) implements Gauges {
+    private record NoGauges(
+            int inFlight,
+            long inFlightBytes,
+            int lingering,
+            int pendingRepairs,
+            int stuckThreads,
+            int sendWindow,
+            int atomicSendWindow)
+            implements Gauges {
         NoGauges() {
             this(0, 0, 0, 0, 0, 0, 0);
         }

@@ -143,7 +143,8 @@ public abstract class TargetContract {
                         timeout,
                         connectTimeout,
                         MAX_IN_FLIGHT,
-                        TargetEvents.NONE, null));
+                        TargetEvents.NONE,
+                        null));
         open.add(target);
         return target;
     }

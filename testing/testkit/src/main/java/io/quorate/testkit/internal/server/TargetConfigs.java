@@ -70,6 +70,7 @@ public final class TargetConfigs {
                 timeout,
                 CONNECT_TIMEOUT,
                 IN_FLIGHT,
-                TargetEvents.NONE, null);
+                TargetEvents.NONE,
+                null);
     }
 }

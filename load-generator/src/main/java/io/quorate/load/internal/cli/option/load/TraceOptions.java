@@ -1,6 +1,5 @@
 package io.quorate.load.internal.cli.option.load;
 
-import java.nio.file.Path;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.load.internal.config.ConfigDefaults;
@@ -10,6 +9,7 @@ import io.quorate.load.internal.trace.TraceException;
 import io.quorate.load.internal.workload.Replay;
 import io.quorate.load.internal.workload.Schedule;
 import io.quorate.load.internal.workload.Workload;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
