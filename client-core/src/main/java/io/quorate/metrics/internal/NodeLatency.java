@@ -26,15 +26,6 @@ public final class NodeLatency {
     }
 
     /**
-     * Records the time from a send to its reply, late replies included.
-     *
-     * @param ns nanoseconds, clamped to the valid range
-     */
-    public void recordReply(final long ns) {
-        replies.record(ns);
-    }
-
-    /**
      * Records several replies that have taken the same time.
      *
      * @param ns that time

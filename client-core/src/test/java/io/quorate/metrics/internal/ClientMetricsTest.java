@@ -56,7 +56,7 @@ class ClientMetricsTest {
         metrics.node("a:1");
         assertSame(latency, metrics.node("b:1"));
         assertEquals("b:1", latency.node());
-        latency.recordReply(1_000);
+        latency.recordReplies(1_000, 1);
         final LatencySnapshot replies = metrics.replies("b:1");
         assertNotNull(replies);
         assertEquals(1, replies.count());
@@ -97,7 +97,7 @@ class ClientMetricsTest {
             metrics.add(Counter.RETRIES, 2);
             metrics.recordDecision(OperationKind.GET.code(), true, i);
             metrics.recordRetry(i);
-            latency.recordReply(i);
+            latency.recordReplies(i, 1);
             return i;
         }));
     }

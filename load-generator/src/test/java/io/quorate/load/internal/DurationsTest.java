@@ -43,7 +43,7 @@ class DurationsTest {
 
     private static void assertStepLasts(final long ns, final String text) {
         assertEquals(
-                RateProfile.ramp(1, ns).toString(),
+                RateProfile.constant(1).ramped(ns).toString(),
                 RateProfile.parseSteps("0-1:" + text).toString());
     }
 }

@@ -273,11 +273,6 @@ public final class Merge {
         return shards.size();
     }
 
-    /** {@return the number of operations written, 0 before {@link #write}} */
-    public long operations() {
-        return operations;
-    }
-
     /** {@return the worst verdict of the shards} */
     public Verdict.Status status() {
         return verdict.status();

@@ -55,17 +55,6 @@ public final class CounterText {
     }
 
     /**
-     * Says how many compare-and-sets of a load changed nothing.
-     *
-     * @param failed those whose condition failed
-     * @param operations the results of the load
-     * @return a line, or none if there was no compare-and-set
-     */
-    public static List<String> conditionLines(final long failed, final List<OperationSummary> operations) {
-        return conditionLines(failed, answered(operations));
-    }
-
-    /**
      * Counts the compare-and-sets of a load that succeeded.
      *
      * @param operations the results of the load

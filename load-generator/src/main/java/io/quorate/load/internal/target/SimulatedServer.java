@@ -85,11 +85,6 @@ public final class SimulatedServer extends LocalTarget {
         started.start();
     }
 
-    /** {@return the service that it simulates} */
-    public SimulatedService service() {
-        return service;
-    }
-
     @Override
     public Call newCall(final Completion completion) {
         return new Request(completion);

@@ -129,11 +129,6 @@ public record SimulatedService(
         return new IllegalArgumentException(problem + EXAMPLE);
     }
 
-    /** {@return its capacity without pauses, in operations per second} */
-    public double capacityPerSecond() {
-        return servers * (double) TimeUnit.SECONDS.toNanos(1) / meanNs;
-    }
-
     /** The canonical form, which {@link #parse} reads. */
     @Override
     public String toString() {

@@ -111,16 +111,6 @@ public final class RateProfile {
     }
 
     /**
-     * A rate that rises in a straight line from 0, and then stays.
-     *
-     * @param ratePerSecond where it stays, more than 0
-     * @param rampNs how long it rises; 0 for not at all
-     */
-    public static RateProfile ramp(final double ratePerSecond, final long rampNs) {
-        return constant(ratePerSecond).ramped(rampNs);
-    }
-
-    /**
      * One step after the other.
      *
      * @param steps at least one; the rate at the end of the last one continues, and must be more than 0
@@ -221,15 +211,6 @@ public final class RateProfile {
     /** {@return the rate after the last step, in arrivals per second} */
     public double lastRate() {
         return lastRate;
-    }
-
-    /** {@return the highest rate, in arrivals per second} */
-    public double highestRate() {
-        double highest = lastRate;
-        for (final Step step : steps) {
-            highest = Math.max(highest, Math.max(step.fromRate(), step.toRate()));
-        }
-        return highest;
     }
 
     /**

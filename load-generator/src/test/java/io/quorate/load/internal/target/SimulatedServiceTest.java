@@ -15,7 +15,6 @@ class SimulatedServiceTest {
         assertEquals(
                 new SimulatedService(1, 200_000, SimulatedService.Distribution.FIXED, 1, Integer.MAX_VALUE, 1),
                 SimulatedService.parse("sim:"));
-        assertEquals(5_000, SimulatedService.parse("sim:").capacityPerSecond());
     }
 
     @ParameterizedTest

@@ -269,6 +269,8 @@ class KeyChoiceTest {
         assertTraceFault("trace:", "no file is named");
         assertTraceFault("trace:" + temp.resolve("missing"), "there is no such file");
         assertTraceFault("trace:" + temp, "the file cannot be read: " + temp + " is a directory");
+        final Path latin = Files.write(temp.resolve("latin"), new byte[] {'1', '\n', '2', (byte) 0xa0});
+        assertTraceFault("trace:" + latin, "line 2 is not text in UTF-8");
         assertTraceFault("trace:a\0b", "Nul character not allowed");
     }
 

@@ -60,7 +60,8 @@ class RateProfileTest {
     void shouldRefuseValuesOutOfRange() {
         assertThrows(IllegalArgumentException.class, () -> RateProfile.steps(List.of()));
         assertThrows(IllegalArgumentException.class, () -> RateProfile.steps(List.of(new Step(1, 0, 1))));
-        assertThrows(IllegalArgumentException.class, () -> RateProfile.ramp(1, -1));
+        assertThrows(
+                IllegalArgumentException.class, () -> RateProfile.constant(1).ramped(-1));
         assertThrows(IllegalArgumentException.class, () -> new Step(-1, 1, 1));
         assertThrows(IllegalArgumentException.class, () -> new Step(1, Double.NaN, 1));
         assertThrows(IllegalArgumentException.class, () -> new Step(1, 1, 0));
@@ -76,13 +77,13 @@ class RateProfileTest {
         assertEquals(1_000 + 800, profile.meanArrivals(14 * SECOND_NS), 1e-9);
         assertEquals(1_800 + 600, profile.meanArrivals(16 * SECOND_NS), 1e-9);
         assertEquals(300, profile.lastRate());
-        assertEquals(300, profile.highestRate());
-        assertEquals(5, RateProfile.parseSteps("5:1s,2").highestRate());
     }
 
     @Test
     void shouldPutARampBeforeTheRate() {
-        assertEquals("0-2000:10s,2000", RateProfile.ramp(2_000, 10 * SECOND_NS).toString());
+        assertEquals(
+                "0-2000:10s,2000",
+                RateProfile.constant(2_000).ramped(10 * SECOND_NS).toString());
         assertEquals(
                 "0-100:1s,100:2s,50",
                 RateProfile.parseSteps("100:2s,50").ramped(SECOND_NS).toString());

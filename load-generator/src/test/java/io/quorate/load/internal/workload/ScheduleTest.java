@@ -33,7 +33,7 @@ class ScheduleTest {
     void shouldKeepItsTimesFromVersionToVersion() {
         assertArrayEquals(new long[] {1_385_287, 1_763_416, 1_849_669}, times(Schedule.poisson(1, 1_000), 3));
         assertArrayEquals(new long[] {0, 400_000, 800_000}, times(Schedule.constant(2_500), 3));
-        final RateProfile ramp = RateProfile.ramp(1_000, SECOND_NS);
+        final RateProfile ramp = RateProfile.constant(1_000).ramped(SECOND_NS);
         assertArrayEquals(
                 new long[] {52_636_258, 59_387_146, 60_822_193},
                 times(Schedule.of(ArrivalProcess.POISSON, 1, ramp), 3));
@@ -169,7 +169,8 @@ class ScheduleTest {
     @Test
     void shouldSpreadArrivalsWithinARampAsItRises() {
         // By a quarter, half and three quarters of the ramp, a sixteenth, a quarter and nine sixteenths have arrived.
-        final Schedule schedule = Schedule.of(ArrivalProcess.POISSON, 21, RateProfile.ramp(20_000, 8 * SECOND_NS));
+        final Schedule schedule = Schedule.of(
+                ArrivalProcess.POISSON, 21, RateProfile.constant(20_000).ramped(8 * SECOND_NS));
         final Arrivals arrivals = schedule.arrivals();
         final long[] observed = new long[8];
         final double[] expected = new double[8];
@@ -197,15 +198,6 @@ class ScheduleTest {
             assertThrows(IllegalArgumentException.class, () -> Schedule.poisson(1, rate));
             assertThrows(IllegalArgumentException.class, () -> Schedule.constant(rate));
         }
-    }
-
-    @Test
-    void shouldReadTheNamesOfProcesses() {
-        for (final ArrivalProcess process : ArrivalProcess.values()) {
-            assertEquals(process, ArrivalProcess.parse(process.label()));
-        }
-        final var error = assertThrows(IllegalArgumentException.class, () -> ArrivalProcess.parse("burst"));
-        assertEquals("arrival=burst: there is no such process; use poisson or constant", error.getMessage());
     }
 
     private static void assertFits(final long[] observed, final double[] expected, final int degrees) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +39,17 @@ class YcsbWorkloadTest {
             assertEquals("1000", workload.option("value-size"));
             assertEquals(List.of("ignored: table"), workload.remarks(Set.of("keys")), "seed " + seed);
         }
+    }
+
+    @Test
+    void shouldRefuseAnotherEncodingWhenItIsOutsideComments() throws IOException {
+        final Path file = temp.resolve("latin");
+        Files.writeString(file, "# Zoë\nrecordcount=7\n", StandardCharsets.ISO_8859_1);
+        assertEquals("7", YcsbWorkload.read(file.toString()).option("keys"));
+
+        Files.writeString(file, "# Zoë\nrecordcount=7\u00a0\n", StandardCharsets.ISO_8859_1);
+        final var error = assertThrows(IllegalArgumentException.class, () -> YcsbWorkload.read(file.toString()));
+        assertEquals("line 2 is not text in UTF-8: save the file in that encoding", error.getMessage());
     }
 
     @Test

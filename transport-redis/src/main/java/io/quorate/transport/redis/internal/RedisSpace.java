@@ -4,9 +4,7 @@ import io.quorate.redis.internal.RedisInfo;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.NodeSpace;
 import io.quorate.transport.redis.RedisTransportOptions;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -18,28 +16,6 @@ import java.util.TreeMap;
  * @param keyCount how many keys it holds, of any program
  */
 public record RedisSpace(String member, long freeBytes, long keyCount) {
-
-    /**
-     * Asks the servers, and blocks until each has answered or timed out.
-     *
-     * @param members the servers
-     * @param options how clients connect to them
-     * @return the space of those that answer and have a limit
-     * @throws InterruptedException if the thread is interrupted
-     */
-    public static List<RedisSpace> of(final Collection<NodeDescriptor> members, final RedisTransportOptions options)
-            throws InterruptedException {
-        final List<RedisSpace> limited = new ArrayList<>();
-        try (Operator operator = new Operator(options)) {
-            for (final Server server : Survey.of(operator, members).servers()) {
-                server.info()
-                        .freeBytes()
-                        .ifPresent(free -> limited.add(new RedisSpace(
-                                server.node().name(), free, server.info().keyCount())));
-            }
-        }
-        return limited;
-    }
 
     /**
      * Asks the servers how full they are, and blocks until each has answered or timed out.

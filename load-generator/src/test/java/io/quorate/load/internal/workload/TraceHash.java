@@ -11,20 +11,17 @@ import java.util.Locale;
  * <p><b>Guarantee.</b> 64 bits over index, due time, type, key index and length of value: the sum of one hash per operation, so that adding an
  * operation twice shows. It detects mistakes, not forgery.
  */
-public final class TraceHash {
+final class TraceHash {
 
     private long sum;
     private long count;
-
-    /** Creates the hash of no operation. */
-    public TraceHash() {}
 
     /**
      * Hashes a whole load without making it.
      *
      * @param totalNs how long the load is: all that is due before is hashed
      */
-    public static TraceHash of(final Workload workload, final Schedule schedule, final long totalNs) {
+    static TraceHash of(final Workload workload, final Schedule schedule, final long totalNs) {
         final TraceHash hash = new TraceHash();
         final PlannedOperation operation = workload.newOutline();
         final Arrivals arrivals = schedule.arrivals();
@@ -37,7 +34,7 @@ public final class TraceHash {
     }
 
     /** Adds an operation. */
-    public void add(final PlannedOperation operation, final long dueNs) {
+    void add(final PlannedOperation operation, final long dueNs) {
         long hash = Draws.mix(operation.index());
         hash = Draws.next(hash ^ dueNs);
         hash = Draws.next(hash ^ ((long) operation.type().ordinal() << Integer.SIZE | operation.keyIndex()));
@@ -51,18 +48,18 @@ public final class TraceHash {
      *
      * @param other of other operations of the same load
      */
-    public void combine(final TraceHash other) {
+    void combine(final TraceHash other) {
         sum += other.sum;
         count += other.count;
     }
 
     /** {@return the 64-bit hash} */
-    public long value() {
+    long value() {
         return sum;
     }
 
     /** {@return the number of operations in the hash} */
-    public long count() {
+    long count() {
         return count;
     }
 
