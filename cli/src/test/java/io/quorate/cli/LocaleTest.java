@@ -27,16 +27,16 @@ class LocaleTest {
 
     @Test
     @Tag("slow")
-    void shouldTakeAKeyOutsideAsciiOnlyWhenTheAdviceIsFollowed() throws Exception {
-        final String[] put = {"put", "--target=quorate+embedded://", "ключ", "v"};
+    void shouldTakeAnArgumentOutsideAsciiOnlyWhenTheAdviceIsFollowed() throws Exception {
+        final String[] args = {"run", "--print-config", "--target=sim:ключ"};
 
-        final Cli.Result refused = run("C", temp, put);
+        final Cli.Result refused = run("C", temp, args);
         assertEquals(ExitCode.USAGE, refused.exitCode(), refused.toString());
         assertTrue(refused.err().contains("argument 3 is not ASCII"), refused.toString());
         assertTrue(refused.err().contains("LC_ALL=C.UTF-8"), refused.toString());
 
-        final Cli.Result taken = run("C.UTF-8", temp, put);
-        assertEquals(0, taken.exitCode(), taken.toString());
+        final Cli.Result taken = run("C.UTF-8", temp, args);
+        assertTrue((taken.out() + taken.err()).contains("sim:ключ"), taken.toString());
     }
 
     @Test

@@ -265,7 +265,7 @@ class KeyChoiceTest {
     }
 
     @Test
-    void shouldSayWhenATraceCannotBeRead() {
+    void shouldSayWhenATraceCannotBeRead() throws IOException {
         assertTraceFault("trace:", "no file is named");
         assertTraceFault("trace:" + temp.resolve("missing"), "there is no such file");
         assertTraceFault("trace:" + temp, "the file cannot be read: " + temp + " is a directory");

@@ -102,6 +102,8 @@ class ReleasedCommandsTest {
                 .filter(fact ->
                         !now.contains(fact) && !fact.contains(OptionList.REQUIRES) && !fact.equals(EPOCH_DEFAULT))
                 .filter(fact -> !fact.endsWith(WARMUP_DEFAULT))
+                // No help or page has shown these.
+                .filter(fact -> !fact.matches("quorate (search|sweep) \\w+ --(overload|shard)\\b.*"))
                 .filter(fact -> !fact.matches(QUORUM_DEFAULTS) && !isFurtherParameter(fact))
                 .toList();
         final List<String> newlyRequired = now.stream()
@@ -120,13 +122,11 @@ class ReleasedCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"search", "sweep --rates 20"})
-    void shouldMakeTheSameLoadsWhenTheOnlyPossibleOverloadIsNamed(final String command) throws IOException {
+    void shouldMakeTheSameLoadsWhenAFileHasOptionsOfRun(final String command) throws IOException {
         final String line = command + " --target noop --seed 1 --print-config";
         final Path ofRun = Files.writeString(temp.resolve("run.yaml"), "closed: 4\noverload: shed\nshard: 1/2\n");
         final String plain = Commands.expect(ExitCode.OK, line).out();
 
-        assertEquals(
-                plain, Commands.expect(ExitCode.OK, line + " --overload queue").out());
         assertEquals(
                 plain, Commands.expect(ExitCode.OK, line + " --config", ofRun).out());
     }

@@ -146,7 +146,7 @@ class SearchCommandTest {
                 "--resolution=0.05|--resolution=0.05 must be a share, for example 2%",
                 "--probe=100ms|--probe=100ms must be at least 1 s",
                 "--closed=3|--closed=3 has no rate, but search varies the rate: remove it",
-                "--overload=shed|--overload must be queue here",
+                "--overload=shed|there is no option --overload",
                 "--slo=put:p99<1s --mix=get=1|--slo=put:p99<1s cannot be met, because there is no put in --mix=get=1:",
                 "--target=sim:dist=odd|use fixed, exponential or lognormal",
             })
