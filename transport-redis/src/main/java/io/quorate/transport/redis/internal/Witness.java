@@ -29,7 +29,6 @@ final class Witness {
     /**
      * Creates a witness that is not among the others yet.
      *
-     * @param transport whose connection it is
      * @param connection the connection to the server
      * @param info what it says about itself
      * @param marker its marker
