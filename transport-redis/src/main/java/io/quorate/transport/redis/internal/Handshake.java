@@ -23,7 +23,6 @@ final class Handshake {
     /**
      * Prepares the steps.
      *
-     * @param transport whose connection it is
      * @param address where the server was reached
      * @param connection the connection to it
      * @param witness the server
