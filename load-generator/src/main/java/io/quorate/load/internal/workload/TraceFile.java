@@ -1,8 +1,8 @@
 package io.quorate.load.internal.workload;
 
 import io.quorate.internal.files.Excerpt;
-import io.quorate.load.internal.file.FileNames;
 import io.quorate.load.internal.file.Lines;
+import io.quorate.load.internal.file.SavedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
@@ -47,7 +47,7 @@ final class TraceFile {
         }
         final Path path;
         try {
-            path = FileNames.path(file);
+            path = Path.of(file);
         } catch (final IllegalArgumentException e) {
             throw spec.wrong(String.valueOf(e.getMessage()));
         }
@@ -73,6 +73,9 @@ final class TraceFile {
                 }
                 add(key, lines.number());
             } else if (key == TraceLine.WRONG || (key == TraceLine.HEADING && count > 0)) {
+                if (!SavedText.isText(line)) {
+                    throw spec.wrong("line " + lines.number() + " " + SavedText.NO_TEXT);
+                }
                 throw spec.wrong("line " + lines.number() + ", \"" + Excerpt.of(line.strip(), LONGEST_SHOWN)
                         + "\", is not a whole number of 0 to " + Integer.MAX_VALUE);
             }
