@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The text form of a ring, in JSON that people can read.
@@ -31,6 +32,8 @@ public final class RingDocument {
     public static final int MAX_BYTES = 1 << 20;
 
     private static final int FORMAT = 1;
+    private static final String WHOLE = "a whole number";
+    private static final String TIME = "a time such as 2027-01-05T11:00:00Z";
     private static final Gson GSON =
             new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
     private static final Set<String> FIELDS = Set.of(
@@ -94,38 +97,37 @@ public final class RingDocument {
     public static RingState parse(final String text) throws IOException {
         try {
             final JsonObject in = JsonParser.parseString(text).getAsJsonObject();
-            final int format = field(in, "format").getAsInt();
+            final int format = whole(in, "format");
             if (format != FORMAT) {
                 throw new IOException("the ring has format " + format + ", this version reads " + FORMAT
                         + ": use a later version of Quorate");
             }
             checkFields(in, FIELDS);
             final List<NodeDescriptor> members = nodesOf(field(in, "members"));
-            final List<NodeDescriptor> former = in.has("formerMembers") ? nodesOf(in.get("formerMembers")) : List.of();
+            final List<NodeDescriptor> former = in.has("formerMembers") ? nodesOf(field(in, "formerMembers")) : List.of();
             final RingFingerprint settings = new RingFingerprint(
                     field(in, "hash").getAsString(),
                     in.has("hashKeyDigest")
                             ? HexFormat.fromHexDigitsToLong(
-                                    in.get("hashKeyDigest").getAsString())
+                                    field(in, "hashKeyDigest").getAsString())
                             : 0,
-                    field(in, "vnodesPerWeight").getAsInt(),
+                    whole(in, "vnodesPerWeight"),
                     0,
-                    field(in, "replicas").getAsInt(),
+                    whole(in, "replicas"),
                     field(in, "linearizablePuts").getAsBoolean());
             return new RingState(
                     false,
-                    field(in, "epoch").getAsLong(),
+                    read(in, "epoch", WHOLE, value -> value.getAsBigDecimal().longValueExact()),
                     null,
                     members.stream().map(node -> new RingMember(node, true)).toList(),
                     former,
                     settings.withMembers(members, former).text(),
-                    Instant.parse(field(in, "changed").getAsString()).toEpochMilli(),
+                    read(in, "changed", TIME, value -> Instant.parse(value.getAsString()).toEpochMilli()),
                     null);
         } catch (final JsonParseException
                 | IllegalStateException
                 | IllegalArgumentException
-                | UnsupportedOperationException
-                | DateTimeParseException e) {
+                | UnsupportedOperationException e) {
             throw new IOException("the ring cannot be read: " + Excerpt.of(String.valueOf(e.getMessage())), e);
         }
     }
@@ -160,9 +162,9 @@ public final class RingDocument {
         final String name = field(member, "name").getAsString();
         return new NodeDescriptor(
                 name,
-                member.has("address") ? member.get("address").getAsString() : name,
-                member.has("weight") ? member.get("weight").getAsInt() : 1,
-                member.has("zone") ? member.get("zone").getAsString() : "");
+                member.has("address") ? field(member, "address").getAsString() : name,
+                member.has("weight") ? whole(member, "weight") : 1,
+                member.has("zone") ? field(member, "zone").getAsString() : "");
     }
 
     static JsonElement field(final JsonObject in, final String name) {
@@ -170,7 +172,23 @@ public final class RingDocument {
         if (value == null) {
             throw new IllegalArgumentException("it has no field \"" + name + "\"");
         }
+        if (value.isJsonNull()) {
+            throw new IllegalArgumentException("its field \"" + name + "\" is null");
+        }
         return value;
+    }
+
+    private static int whole(final JsonObject in, final String name) {
+        return read(in, name, WHOLE, value -> value.getAsBigDecimal().intValueExact());
+    }
+
+    private static <T> T read(final JsonObject in, final String name, final String kind, final Function<JsonElement, T> reader) {
+        final JsonElement value = field(in, name);
+        try {
+            return reader.apply(value);
+        } catch (final ArithmeticException | NumberFormatException | DateTimeParseException e) {
+            throw new IllegalArgumentException("its field \"" + name + "\" is not " + kind, e);
+        }
     }
 
     private static void checkFields(final JsonObject in, final Set<String> known) {

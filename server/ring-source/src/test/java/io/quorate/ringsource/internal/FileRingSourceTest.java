@@ -64,7 +64,10 @@ class FileRingSourceTest extends RingSourceContract {
         assertProblem(right.replace("\"format\": 1", "\"format\": 2"), "use a later version");
         assertProblem(right.replace("\"weight\"", "\"wieght\""), "it has a field \"wieght\"");
         assertProblem(right.replace("\"weight\": 1", "\"weight\": 0"), "weight=0 of member a:1");
-        assertProblem(right.replace("\"epoch\": 1", "\"epoch\": \"x\""), "cannot be read");
+        assertProblem(right.replace("\"epoch\": 1", "\"epoch\": \"x\""), "\"epoch\" is not a whole number");
+        assertProblem(right.replace("\"weight\": 1", "\"weight\": 1.5"), "\"weight\" is not a whole number");
+        assertProblem(right.replace("\"weight\": 1", "\"weight\": null"), "\"weight\" is null");
+        assertProblem(right.replaceFirst("(\\d)T(\\d)", "$1 $2"), "\"changed\" is not a time such as");
         assertProblem("x".repeat(RingDocument.MAX_BYTES + 1), "is larger than 1 MiB, the limit for a file with a ring");
     }
 
