@@ -1,5 +1,6 @@
 package io.quorate.cache;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -287,7 +288,7 @@ class QuorateCacheTest {
 
     @Test
     void shouldStopAtItsShareWhenEveryWriteIsAFullRound() {
-        cluster.nodes().forEach(node -> node.storage().refuseShortSets());
+        cluster.nodes().forEach(node -> NodeParts.of(node.storage()).refuseShortSets());
         final AtomicKeys keys = client.atomic().asCache();
         final String value = "x".repeat(10_000);
         for (final IntConsumer write : List.<IntConsumer>of(

@@ -1,15 +1,16 @@
 package io.quorate.server;
 
+import io.quorate.node.internal.NodeParts;
 import io.quorate.internal.net.FreePorts;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
-import io.quorate.node.StoreSync;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.DiskEngines;
 import io.quorate.node.internal.MetricsEndpoint;
+import io.quorate.node.internal.StoreSync;
 import io.quorate.ring.internal.HostPort;
 import io.quorate.ringsource.internal.RingFollower;
 import io.quorate.ringsource.internal.RingSource;
@@ -157,7 +158,7 @@ public final class NodeServer implements AutoCloseable {
             node.refuseAtomicKeys(whyNoAtomicKeys);
         }
         if (!settings.shortSets()) {
-            node.refuseShortSets();
+            NodeParts.of(node).refuseShortSets();
         }
         settings.limitAtomicRecords(node);
         sync.onAdvice(settings.onWaiting());

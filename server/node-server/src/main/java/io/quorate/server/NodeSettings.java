@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
@@ -258,14 +259,14 @@ record NodeSettings(
     /** Atomic keys would grow with every lease and session, so they are purged even where plain tombstones stay. */
     void limitAtomicRecords(final StorageNode node) {
         if (sync.equals(SyncMode.ALWAYS) && (tombstoneGrace == null || !tombstoneGrace.isZero())) {
-            node.setAtomicHorizonMs(ATOMIC_HORIZON.toMillis());
+            NodeParts.of(node).setAtomicHorizonMs(ATOMIC_HORIZON.toMillis());
         }
         // Members of older releases purge by this grace, and rely on the others to have it.
         if (ring == null
                 && tombstoneGrace == null
                 && sync.equals(SyncMode.ALWAYS)
                 && syncOptions.repairEveryNs() != SyncOptions.NEVER) {
-            node.purgeAtomicKeysAfter(DEFAULT_GRACE.toMillis());
+            NodeParts.of(node).purgeAtomicKeysAfter(DEFAULT_GRACE.toMillis());
         }
     }
 

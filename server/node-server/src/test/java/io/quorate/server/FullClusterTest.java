@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -84,7 +85,7 @@ class FullClusterTest {
     void shouldServeGetsDeletesAndLeasesWhenTheirPromisesArePurged() throws Exception {
         final AtomicKeys atomic = client.atomic();
         final AtomicKeys lock = atomic.withTtl(Duration.ofHours(1));
-        nodes.forEach(node -> node.node().setAtomicHorizonMs(500));
+        nodes.forEach(node -> NodeParts.of(node.node()).setAtomicHorizonMs(500));
         lock.put("renewed", "holder");
         atomic.put("deleted", "1");
         lock.put("grown", "1");
@@ -92,7 +93,7 @@ class FullClusterTest {
                 atomic.acquire("released", Duration.ofHours(1), LONG).orElseThrow();
         Poll.until("only the states are left", () -> nodes.stream()
                 .allMatch(node -> node.node().entryCount() == 4));
-        nodes.forEach(node -> node.node().setAtomicHorizonMs(LONG.toMillis()));
+        nodes.forEach(node -> NodeParts.of(node.node()).setAtomicHorizonMs(LONG.toMillis()));
         fill();
 
         final QuorateException refusal = assertThrows(QuorateException.class, () -> atomic.put("grown", LARGE));

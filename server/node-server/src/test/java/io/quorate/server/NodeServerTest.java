@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,10 +17,10 @@ import io.quorate.QuorateClient;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
-import io.quorate.node.RepairScope;
 import io.quorate.node.ReplySink;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.message.RepairScope;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeStartException.Step;
 import io.quorate.testkit.internal.Poll;
@@ -147,7 +148,7 @@ class NodeServerTest {
                 .start()) {
             keeping.awaitReady(LONG);
             final long old = HybridLogicalClock.of(
-                    keeping.node().wallMs() - Duration.ofDays(11).toMillis(), 0);
+                    NodeParts.of(keeping.node()).wallMs() - Duration.ofDays(11).toMillis(), 0);
             keeping.node()
                     .handle(
                             new NodeRequest()
@@ -169,7 +170,7 @@ class NodeServerTest {
                 start(NodeServer.builder().listen(address).placement(ONE_COPY).data(temp));
         node.awaitReady(LONG);
 
-        node.node().repair(RepairScope.DEFAULT);
+        NodeParts.of(node.node()).repair(RepairScope.DEFAULT);
 
         awaitRecords(node, 0);
     }

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -11,10 +12,10 @@ import io.quorate.QuorateClient;
 import io.quorate.RateLimiter;
 import io.quorate.error.QuorateException;
 import io.quorate.node.NodeReply;
-import io.quorate.node.PeerEntry;
-import io.quorate.node.RepairScope;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.RepairScope;
 import io.quorate.ring.RepairAge;
 import io.quorate.ring.internal.AtomicNames;
 import io.quorate.testkit.internal.Poll;
@@ -99,12 +100,12 @@ class SmallerNodeTest {
     }
 
     private void compare() {
-        final long before = small.repair(RepairScope.DEFAULT).endedCount();
+        final long before = NodeParts.of(small).repair(RepairScope.DEFAULT).endedCount();
         Poll.until(
                 "the comparison has ended",
-                () -> small.repair(null).endedCount() > before
+                () -> NodeParts.of(small).repair(null).endedCount() > before
                         && small.repairAge().ageMs() != RepairAge.UNKNOWN);
-        assertEquals(List.of(), small.repair(null).skipped());
+        assertEquals(List.of(), NodeParts.of(small).repair(null).skipped());
         assertFalse(small.repairAge().isBehind());
     }
 
@@ -147,7 +148,7 @@ class SmallerNodeTest {
         fillCache();
         setOnLargeNodes("cache/replaced", "new");
         setOnLargeNodes("cache/grown", ENTRY);
-        small.forget(stateOn(small, "session"), IGNORING);
+        NodeParts.of(small).forget(stateOn(small, "session"), IGNORING);
         assertNull(stateOn(small, "session"));
 
         compare();

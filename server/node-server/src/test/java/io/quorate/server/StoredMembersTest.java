@@ -1,11 +1,12 @@
 package io.quorate.server;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerCall;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.StoreRecord;
 import io.quorate.server.grpc.internal.server.StoreMessages;
@@ -56,10 +57,10 @@ class StoredMembersTest {
         try (NodeServer node = builder().peers(names).start()) {
             final StoreRecord peer = new StoreRecord(names.get(1), 1, 1, 1, 1, 1);
             final PeerCall call = new PeerCall(peer, true, false, 0, NONE, NONE, 0, List.of(), false, null);
-            node.node().answer(StoreMessages.of(StoreMessages.of(call.withWriteMark(7))));
+            NodeParts.of(node.node()).answer(StoreMessages.of(StoreMessages.of(call.withWriteMark(7))));
 
             final PeerAnswer answer =
-                    StoreMessages.of(StoreMessages.of(node.node().answer(call)).build());
+                    StoreMessages.of(StoreMessages.of(NodeParts.of(node.node()).answer(call)).build());
             assertEquals(7, answer.rememberedMark());
             assertEquals(names, answer.members());
         }

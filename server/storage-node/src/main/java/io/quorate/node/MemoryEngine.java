@@ -4,6 +4,7 @@ import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.internal.MemoryFacts;
+
 import io.quorate.node.internal.memory.Capacity;
 import io.quorate.node.internal.memory.HashedKey;
 import io.quorate.node.internal.memory.KeyBatch;
@@ -137,7 +138,7 @@ public final class MemoryEngine implements StorageEngine {
     }
 
     /**
-     * Creates an empty store that keeps a {@link HashTree}, with which a {@link StoreSync} compares it without reading all keys. The tree takes
+     * Creates an empty store that keeps a {@link HashTree}, with which replicas compare it without reading all keys. The tree takes
      * 2 MiB beside the limit.
      *
      * @param env provides random bits for the store's UUID

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.AnswerListener;
 import io.quorate.node.internal.memory.Lookup;
 import io.quorate.node.internal.store.InFlight;
 import io.quorate.transport.ReplicaListener;

@@ -1,5 +1,8 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.AnswerListener;
+import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.ring.NodeRing;
@@ -32,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * One replica, without a network. Checks requests against its limits and answers them from a {@link StorageEngine}.
  *
  * <p>On its own, a node <b>always votes and never repairs</b>: it answers reads even if it has lost its data, and never
- * fetches a write that it has missed. A {@link StoreSync} adds both. To start a complete node, with store, sync, peers
+ * fetches a write that it has missed. To start a complete node, with store, sync, peers
  * and gRPC server, use {@code io.quorate.server.NodeServer} of {@code quorate-node-server}.
  *
  * <p><b>Threads.</b> Thread-safe. {@link #handle} does not block, and answers on the calling thread unless the engine
@@ -44,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * {@link ReplicaListener#MAYBE_APPLIED}.
  *
  * <p><b>Guarantee.</b> Keeps the highest version of each key: unsigned timestamp, then unsigned writer id. An absent
- * key ranks below (0, 0), so a first write with timestamp 0 is kept. Requests are idempotent. Only a {@link StoreSync}
+ * key ranks below (0, 0), so a first write with timestamp 0 is kept. Requests are idempotent. Only a complete node
  * purges tombstones, after the configured grace.
  *
  * <p><b>Ownership.</b> The caller owns the request and its buffer; they are not read after {@code handle} has returned.
@@ -67,15 +70,12 @@ public final class StorageNode implements AutoCloseable {
     private final KeyQueues queues;
     private final ChangeFeeds feeds;
     private final RestoreMark restoreMark;
-    private volatile @Nullable AnswerListener listener;
-    private volatile @Nullable PeerProtocol sync;
-    private volatile @Nullable String whyNoAtomicKeys;
-    private volatile boolean takesShortSets = true;
-
+    private final NodeParts parts;
     private volatile boolean servesLimiters;
 
-    /** True by default: without a {@link StoreSync}, no node of an older release can copy this node's atomic records. */
-    private volatile boolean hasClusterAtomicKeys = true;
+    static {
+        NodeParts.provide(node -> node.parts);
+    }
     /**
      * Creates a node that is ready to serve.
      *
@@ -97,18 +97,10 @@ public final class StorageNode implements AutoCloseable {
         if (restoreMark.isSet()) {
             LOG.warn("{} refuses clients: {}", config.selfName(), RestoreMark.REFUSAL);
         }
+        this.parts = new NodeParts(store, ring, restoreMark);
         this.held = new HeldRequests(env);
         this.queues = new KeyQueues(held, engine.syncsInOrder());
         this.feeds = new ChangeFeeds(held, store.ballots(), env::random);
-    }
-
-    /**
-     * Tells whether the node votes: now, and whenever that may have changed.
-     *
-     * @param listener called on any thread; must not block
-     */
-    public void onStanding(final Consumer<Standing> listener) {
-        ring.onStanding(listener);
     }
 
     /**
@@ -122,7 +114,7 @@ public final class StorageNode implements AutoCloseable {
     public void handle(final ReplicaRequest request, final NodeReply reply, final ReplySink sink) {
         final ServedRing current = ring.served();
         reply.begin(this, sink, request);
-        final AnswerListener answerListener = listener;
+        final AnswerListener answerListener = parts.listener();
         if (answerListener != null) {
             reply.startTiming(answerListener, env.nowNs());
         }
@@ -173,7 +165,7 @@ public final class StorageNode implements AutoCloseable {
                 | NodeFeature.LIMITER_WRITES.bit()
                 | (servesLimiters ? NodeFeature.SERVES_LIMITERS.bit() : 0)
                 | (held.isOn() ? NodeFeature.TURNS.bit() | NodeFeature.CHANGE_FEED.bit() : 0)
-                | (takesShortSets ? NodeFeature.SHORT_SETS.bit() : 0);
+                | (parts.takesShortSets() ? NodeFeature.SHORT_SETS.bit() : 0);
     }
 
     private void serveWithinShare(final ReplicaRequest request, final NodeReply reply) {
@@ -213,10 +205,9 @@ public final class StorageNode implements AutoCloseable {
                 refuse);
     }
 
-    /** An old client may repair a plain key with a reserved name. Storing it would raise the folder's format. */
+    /** Storing a key with a reserved name would raise the folder's format. */
     private boolean admitsName(final ReplicaRequest request, final NodeReply reply) {
-        if (hasClusterAtomicKeys
-                || !AtomicNames.isReserved(request.bytes(), request.keyOffset(), request.keyLength())) {
+        if (parts.hasClusterAtomicKeys() || !AtomicNames.isReserved(request.bytes(), request.keyOffset(), request.keyLength())) {
             return true;
         }
         reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_UNSUPPORTED, ATOMIC_KEYS_ARE_OFF);
@@ -250,7 +241,7 @@ public final class StorageNode implements AutoCloseable {
 
     private void handleAtomic(final ReplicaRequest request, final NodeReply reply, final ServedRing current) {
         final int flags =
-                takesShortSets && request.kind() == ReplicaRequest.ACCEPT ? ReplicaRequest.FLAG_UNPREPARED : 0;
+                parts.takesShortSets() && request.kind() == ReplicaRequest.ACCEPT ? ReplicaRequest.FLAG_UNPREPARED : 0;
         final NodeFrame frame = reply.openFrame();
         final RequestValidator checks = frame == null ? validator : frame.validator();
         // Every atomic request includes a read. So it is not admitted as a write, which a joining node would accept.
@@ -260,7 +251,7 @@ public final class StorageNode implements AutoCloseable {
                 || (ReplicaRequest.mayWrite(request) && !store.clocks().admits(request, reply))) {
             return;
         }
-        final String refusal = hasClusterAtomicKeys ? whyNoAtomicKeys : ATOMIC_KEYS_ARE_OFF;
+        final String refusal = parts.hasClusterAtomicKeys() ? parts.whyNoAtomicKeys() : ATOMIC_KEYS_ARE_OFF;
         if (refusal == null) {
             serveWithinShare(request, reply);
         } else {
@@ -275,20 +266,7 @@ public final class StorageNode implements AutoCloseable {
      * @param reason what clients are told, with what the operator can do
      */
     public void refuseAtomicKeys(final String reason) {
-        whyNoAtomicKeys = Objects.requireNonNull(reason, "reason");
-    }
-
-    /** {@return whether {@link #refuseAtomicKeys} was called} */
-    public boolean refusesAtomicKeys() {
-        return whyNoAtomicKeys != null;
-    }
-
-    /**
-     * Makes clients prepare every {@code set}. Call it on all nodes before one of release 5 or earlier joins them: that could
-     * let a client overwrite a set that it has not seen.
-     */
-    public void refuseShortSets() {
-        takesShortSets = false;
+        parts.refuseAtomicKeys(Objects.requireNonNull(reason, "reason"));
     }
 
     /**
@@ -296,59 +274,19 @@ public final class StorageNode implements AutoCloseable {
      * timer's thread, or on one that handles another request.
      *
      * @param timer runs until {@link #releaseHeldRequests}
-     * @since 0.7.0
-     */
+      */
     public void holdRequests(final NodeTimer timer) {
         held.use(Objects.requireNonNull(timer, "timer"));
     }
 
     /**
-     * Tells the node that requests wait for a processor. Its server calls this. A scheduled comparison then starts up to ten minutes later.
-     *
-     * @since 0.8.0
-     */
-    public void noteOverload() {
-        store.noteOverload();
-    }
-
-    /**
      * Answers all held requests, and holds no more. A server calls this when it stops.
      *
-     * @since 0.7.0
-     */
+      */
     public void releaseHeldRequests() {
         held.use(null);
         queues.release();
         feeds.release();
-    }
-
-    /**
-     * Lets the {@link StoreSync} of a node that keeps its tombstones for ever purge those of atomic keys, and their promises.
-     *
-     * @param graceMs how long they stay, in milliseconds; the same for all nodes
-     * @throws IllegalArgumentException if that is below 1, or the node has a tombstone grace
-     */
-    public void purgeAtomicKeysAfter(final long graceMs) {
-        if (graceMs < 1 || store.grace().isFinite()) {
-            throw new IllegalArgumentException(
-                    "graceMs=" + graceMs + " must be 1 or more, on a node with KEEP_TOMBSTONES");
-        }
-        store.ballots().setGraceMs(graceMs);
-    }
-
-    /**
-     * Lets the {@link StoreSync} purge the records of dead atomic keys sooner than the tombstone grace. A client that
-     * is paused for longer has to repeat its round. The longest horizon of all members counts.
-     *
-     * @param horizonMs the age from which ballots may be refused, in milliseconds; more than a minute lets
-     *     {@code fateOf} answer as documented
-     * @throws IllegalArgumentException if that is below 1
-     */
-    public void setAtomicHorizonMs(final long horizonMs) {
-        if (horizonMs < 1) {
-            throw new IllegalArgumentException("horizonMs=" + horizonMs + " must be 1 or more");
-        }
-        store.ballots().setHorizonMs(horizonMs);
     }
 
     private static ReplicaRequest onlyIfHeld(final ReplicaRequest request) {
@@ -375,53 +313,7 @@ public final class StorageNode implements AutoCloseable {
         return store.scan(start, end, limitCount, wantValues, visitor);
     }
 
-    /**
-     * Answers a peer. May wait for the disk.
-     *
-     * @param call what the peer asks
-     * @return the answer
-     * @throws IllegalStateException if the node has no {@link StoreSync}, or is closed
-     */
-    public PeerAnswer answer(final PeerCall call) {
-        final PeerProtocol current = sync;
-        if (current == null || store.isClosed()) {
-            throw new IllegalStateException("node " + config.selfName() + " does not answer other members");
-        }
-        return current.answer(call);
-    }
-
-    /**
-     * Returns the state of anti-entropy repairs, and can start one. Needs a {@link StoreSync}.
-     *
-     * @param scope what to repair now, unless a repair is running; null to start nothing
-     * @return the state before this call
-     * @throws IllegalStateException if the node cannot repair now, with the reason
-     */
-    public RepairState repair(final @Nullable RepairScope scope) {
-        final PeerProtocol current = sync;
-        if (current == null || store.isClosed()) {
-            throw new IllegalStateException("does not talk to other members");
-        }
-        if (scope != null && standing() != Standing.VOTES) {
-            throw new IllegalStateException("lacks data, and gets it back now");
-        }
-        if (scope != null && !ringState().former().isEmpty()) {
-            throw new IllegalStateException("the members are changing; repair when that has ended");
-        }
-        return current.repair(scope);
-    }
-
-    /**
-     * Drops a key that this node no longer owns, unless it has another version by now.
-     *
-     * @param entry the key and the version; its value does not matter
-     * @param sink gets the outcome, on any thread; a failure means that the key may still be there
-     */
-    public void forget(final PeerEntry entry, final ReplySink sink) {
-        store.drop(entry, sink);
-    }
-
-    /** {@return whether the node votes; without a {@link StoreSync} it always does} */
+    /** {@return whether the node votes; on its own it always does} */
     public Standing standing() {
         return ring.standing();
     }
@@ -436,18 +328,6 @@ public final class StorageNode implements AutoCloseable {
      */
     public void updateRing(final RingState next) {
         ring.update(next);
-    }
-
-    /**
-     * Like {@link #updateRing}, for a ring from a source that moves keys when members change. A node with a vote
-     * refuses a ring that places keys differently without such a change. From then on it also refuses all requests with
-     * that ring's epoch.
-     *
-     * @param next the new ring
-     * @throws IllegalArgumentException if the ring is refused, with what the operator should do
-     */
-    public void followRing(final RingState next) {
-        ring.follow(next);
     }
 
     /** {@return the ring that the node reports} */
@@ -498,35 +378,11 @@ public final class StorageNode implements AutoCloseable {
     /**
      * Tells how long ago the node was last known to have every write. Does not block.
      *
-     * @return its repair age, which stays unknown without a {@link StoreSync}
+     * @return its repair age, which stays unknown for a node on its own
      * @since 0.9.0
      */
     public RepairAge repairAge() {
         return store.repairClock().age();
-    }
-
-    /** {@return the node's wall clock, in milliseconds since 1970} */
-    public long wallMs() {
-        return env.wallMs();
-    }
-
-    /** {@return for how long it refuses all atomic writes because its clock was set back, in milliseconds; usually 0} */
-    public long floorLeadMs() {
-        return store.ballots().leadMs();
-    }
-
-    /** {@return how far a write's version may be behind its clock, in milliseconds} */
-    public long maxBehindMs() {
-        return store.ballots().maxAgeMs();
-    }
-
-    /**
-     * Tells a listener of every answer from now on. Without one, requests are not timed.
-     *
-     * @param newListener replaces the earlier one; null for none
-     */
-    public void listen(final @Nullable AnswerListener newListener) {
-        listener = newListener;
     }
 
     /** {@return why clients should not rely on this node now, or null if they can} */
@@ -610,7 +466,7 @@ public final class StorageNode implements AutoCloseable {
                         "quorate.node.floor.lead",
                         "seconds",
                         "For how long the node refuses all atomic writes, because its clock was set back; else 0.",
-                        () -> floorLeadMs() / 1e3),
+                        () -> parts.floorLeadMs() / 1e3),
                 NodeMeter.gauge(
                         "quorate.node.held", null, "Requests that the node holds back on purpose.", held::count),
                 NodeMeter.gauge(
@@ -653,7 +509,7 @@ public final class StorageNode implements AutoCloseable {
     public void close() {
         store.markClosed();
         releaseHeldRequests();
-        final PeerProtocol current = sync;
+        final StoreSync current = parts.sync();
         if (current != null) {
             current.close();
         }
@@ -662,21 +518,6 @@ public final class StorageNode implements AutoCloseable {
 
     // ---- for the other classes of this package
 
-    /** Sets who answers other members. */
-    void attach(final PeerProtocol newSync) {
-        sync = newSync;
-    }
-
-    void setClusterHasAtomicKeys(final boolean hasAtomicKeys) {
-        hasClusterAtomicKeys = hasAtomicKeys;
-    }
-
-    /** Null without a {@link StoreSync}. */
-    @Nullable
-    StoreHistory history() {
-        final PeerProtocol current = sync;
-        return current == null ? null : current.history();
-    }
 
     StorageEngine engine() {
         return engine;
@@ -684,10 +525,6 @@ public final class StorageNode implements AutoCloseable {
 
     RequestValidator validatorWith(final LongSupplier clock) {
         return new RequestValidator(config.maxKeyBytes(), config.maxValueBytes(), config.maxAheadMs(), clock);
-    }
-
-    RestoreMark restoreMark() {
-        return restoreMark;
     }
 
     ChangeFeeds feeds() {
@@ -700,6 +537,10 @@ public final class StorageNode implements AutoCloseable {
 
     LocalStore store() {
         return store;
+    }
+
+    long wallMs() {
+        return env.wallMs();
     }
 
     long nowNs() {

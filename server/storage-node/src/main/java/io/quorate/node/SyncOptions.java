@@ -1,10 +1,11 @@
 package io.quorate.node;
 
+
 import io.quorate.ring.RingConfig;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The options of a {@link StoreSync}.
+ * How a node gets its data from the other replicas, and keeps it in step with theirs.
  *
  * @param readQuorum R of the clients, the highest if they differ; 0 for a majority of the replicas
  * @param bytesPerSecond how fast a store that lacks data pulls it, in bytes of keys and values per second

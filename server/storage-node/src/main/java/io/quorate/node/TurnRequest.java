@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.internal.history.PurgeLimits;
+import io.quorate.node.internal.message.PurgeLimits;
 import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;

@@ -1,9 +1,12 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
@@ -89,7 +92,7 @@ final class AtomicUpgradeTest extends SyncedNodes {
         final PeerCall page =
                 new PeerCall(ownStore(2), false, false, 0, new byte[0], new byte[0], 10, List.of(), false, null);
 
-        final IllegalStateException refusal = assertThrows(IllegalStateException.class, () -> node(0).answer(page));
+        final IllegalStateException refusal = assertThrows(IllegalStateException.class, () -> NodeParts.of(node(0)).answer(page));
 
         assertTrue(refusal.getMessage().contains("upgrade that node"), refusal::getMessage);
     }

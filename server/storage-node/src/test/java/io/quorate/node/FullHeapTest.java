@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.RecordImport;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PurgeSteps;
 import io.quorate.ring.NodeDescriptor;

@@ -1,11 +1,14 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.RecordImport;
 import io.quorate.node.internal.StoreOrigin;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
@@ -69,7 +72,7 @@ class OldCopyTest extends SyncedNodes {
         }
         rollBack.run();
         final List<Integer> keysAtVote = new ArrayList<>();
-        node(2).onStanding(standing -> {
+        NodeParts.of(node(2)).onStanding(standing -> {
             if (standing == Standing.VOTES) {
                 keysAtVote.add(keyCount(2));
             }

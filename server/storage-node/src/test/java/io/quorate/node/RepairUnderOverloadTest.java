@@ -1,8 +1,11 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.Env;
 import java.util.Comparator;
@@ -28,9 +31,9 @@ class RepairUnderOverloadTest {
             machine.runUntil(0);
 
             int second = 0;
-            while (node.repair(null).endedCount() == 0 && second < 1_000) {
+            while (NodeParts.of(node).repair(null).endedCount() == 0 && second < 1_000) {
                 if (second < overloadS) {
-                    node.noteOverload();
+                    NodeParts.of(node).noteOverload();
                 }
                 machine.runUntil(TimeUnit.SECONDS.toNanos(++second));
             }

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.AnswerListener;
 import io.quorate.node.internal.MemoryFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
@@ -551,7 +553,7 @@ class StorageNodeTest {
         final LateEngine late = new LateEngine(false);
         final StorageNode slow = new StorageNode(CONFIG, late, env);
         final List<String> heard = new ArrayList<>();
-        slow.listen((kind, fate, ns) -> heard.add(kind + " " + fate + " " + ns));
+        NodeParts.of(slow).listen((kind, fate, ns) -> heard.add(kind + " " + fate + " " + ns));
         final NodeReply reply = new NodeReply();
         final Caller sink = new Caller(slow);
         env.setNowNs(1_000);
@@ -561,7 +563,7 @@ class StorageNodeTest {
         assertEquals(List.of(), heard);
         reply.complete();
         sink.call(new NodeRequest().begin((byte) 99));
-        slow.listen(null);
+        NodeParts.of(slow).listen(null);
         sink.call(new NodeRequest().begin((byte) 99));
 
         assertEquals(

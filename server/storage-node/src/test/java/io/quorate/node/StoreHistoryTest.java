@@ -2,9 +2,10 @@ package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.node.ClusterHistory.Origin;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.ClusterHistory.Origin;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

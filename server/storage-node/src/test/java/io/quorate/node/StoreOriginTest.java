@@ -9,6 +9,7 @@ import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.history.BackupMark;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.Standing;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -7,7 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.internal.MemberChange;
-import io.quorate.node.internal.history.PurgeLimits;
+import io.quorate.node.internal.RecordImport;
+import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PurgeLimits;
+import io.quorate.node.internal.message.RepairScope;
+import io.quorate.node.internal.message.RepairState;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.pull.StorePull;
 import io.quorate.node.internal.store.StoreTally;
@@ -438,12 +445,12 @@ class StoreSyncTest extends SyncedNodes {
     }
 
     private RepairState repair(final RepairScope scope) {
-        final long before = node(0).repair(scope).endedCount();
-        for (int second = 0; second < 50 && node(0).repair(null).endedCount() == before; second++) {
+        final long before = NodeParts.of(node(0)).repair(scope).endedCount();
+        for (int second = 0; second < 50 && NodeParts.of(node(0)).repair(null).endedCount() == before; second++) {
             run(SECOND_NS);
         }
-        assertEquals(before + 1, node(0).repair(null).endedCount());
-        return node(0).repair(null);
+        assertEquals(before + 1, NodeParts.of(node(0)).repair(null).endedCount());
+        return NodeParts.of(node(0)).repair(null);
     }
 
     @Test
@@ -546,7 +553,7 @@ class StoreSyncTest extends SyncedNodes {
         startAll();
         run(SECOND_NS);
         if (!purgesPlainKeys) {
-            IntStream.range(0, count).forEach(number -> node(number).purgeAtomicKeysAfter(graceMs));
+            IntStream.range(0, count).forEach(number -> NodeParts.of(node(number)).purgeAtomicKeysAfter(graceMs));
         }
         final byte[] expired = {AtomicStates.FORMAT, 0, 0, 0, 0, 0, 0, 0, 1};
         codeOf(
@@ -578,7 +585,7 @@ class StoreSyncTest extends SyncedNodes {
         final long graceMs = 3_600_000;
         startAll();
         run(SECOND_NS);
-        IntStream.range(0, 3).forEach(number -> node(number).purgeAtomicKeysAfter(graceMs));
+        IntStream.range(0, 3).forEach(number -> NodeParts.of(node(number)).purgeAtomicKeysAfter(graceMs));
         codeOf(
                 0,
                 new NodeRequest()

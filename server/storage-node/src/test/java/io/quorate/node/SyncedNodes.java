@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,9 @@ import io.quorate.node.internal.HistoryRecord;
 import io.quorate.node.internal.HistorySource;
 import io.quorate.node.internal.MemberChange;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingState;
@@ -335,7 +339,7 @@ abstract class SyncedNodes {
                                 || olderRelease.contains(call.from().member());
                         final PeerAnswer answer;
                         try {
-                            answer = isOlder ? withoutHistory(other.answer(withoutHistory(call))) : other.answer(call);
+                            answer = isOlder ? withoutHistory(NodeParts.of(other).answer(withoutHistory(call))) : NodeParts.of(other).answer(call);
                         } catch (final UncheckedIOException | IllegalStateException e) {
                             break;
                         }

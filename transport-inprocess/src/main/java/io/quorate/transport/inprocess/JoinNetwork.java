@@ -1,7 +1,7 @@
 package io.quorate.transport.inprocess;
 
-import io.quorate.node.PeerCall;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.time.Env;
 import java.util.Comparator;
 import java.util.Map;

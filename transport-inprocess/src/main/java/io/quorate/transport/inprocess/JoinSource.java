@@ -2,8 +2,6 @@ package io.quorate.transport.inprocess;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerCall;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.internal.MemoryFacts;
@@ -11,6 +9,8 @@ import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.WriteMarks;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.peer.PeerRequestHandler;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.store.LocalStore;

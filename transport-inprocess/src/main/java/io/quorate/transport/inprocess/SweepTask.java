@@ -1,7 +1,7 @@
 package io.quorate.transport.inprocess;
 
-import io.quorate.node.InProcessSweep;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.InProcessSweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

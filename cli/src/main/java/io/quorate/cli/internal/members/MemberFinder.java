@@ -7,7 +7,7 @@ import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.engine.internal.node.Reach;
 import io.quorate.engine.internal.ring.FoundCluster;
-import io.quorate.node.ClusterHistory;
+import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;

@@ -19,7 +19,7 @@ import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.error.ConnectionFailedException;
 import io.quorate.internal.files.BuildCommit;
 import io.quorate.internal.files.ReleaseNumber;
-import io.quorate.node.RecordImport;
+import io.quorate.node.internal.RecordImport;
 import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.StoreCondition;

@@ -4,7 +4,7 @@ import io.quorate.cli.support.internal.option.DataOptions;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.FileErrors;
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.KeyHash;
 import java.io.IOException;
 import java.nio.file.Files;

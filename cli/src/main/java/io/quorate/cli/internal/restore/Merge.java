@@ -1,7 +1,7 @@
 package io.quorate.cli.internal.restore;
 
-import io.quorate.node.PeerEntry;
-import io.quorate.node.RecordImport;
+import io.quorate.node.internal.RecordImport;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.internal.AtomicNames;
 import io.quorate.version.Versions;

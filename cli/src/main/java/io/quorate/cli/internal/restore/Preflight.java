@@ -3,7 +3,7 @@ package io.quorate.cli.internal.restore;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.server.grpc.internal.calls.RestoreCalls.Description;
 import io.quorate.validation.internal.KeyText;
 import io.quorate.version.internal.HybridLogicalClock;

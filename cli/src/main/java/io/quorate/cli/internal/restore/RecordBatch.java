@@ -1,7 +1,7 @@
 package io.quorate.cli.internal.restore;
 
-import io.quorate.node.PeerEntry;
-import io.quorate.node.RecordImport;
+import io.quorate.node.internal.RecordImport;
+import io.quorate.node.internal.message.PeerEntry;
 import java.util.ArrayList;
 import java.util.List;
 

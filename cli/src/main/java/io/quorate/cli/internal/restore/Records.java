@@ -1,7 +1,7 @@
 package io.quorate.cli.internal.restore;
 
-import io.quorate.node.PeerEntry;
 import io.quorate.node.internal.StoreReader.DamageListener;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.server.grpc.internal.calls.RestoreCalls;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.quorate.cli.internal.restore;
 
 import io.quorate.cli.internal.members.MemberAnswer;
-import io.quorate.node.ClockResetStep;
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.ClockResetStep;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.reset.ClockReset;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;

@@ -1,8 +1,8 @@
 package io.quorate.cli.internal.restore;
 
 import io.quorate.cli.support.internal.option.Numbers;
-import io.quorate.node.PeerEntry;
-import io.quorate.node.RecordImport;
+import io.quorate.node.internal.RecordImport;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.internal.AtomicNames;
 import java.nio.ByteBuffer;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.quorate.cli.internal.restore;
 
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingSnapshot;
 import java.util.ArrayList;

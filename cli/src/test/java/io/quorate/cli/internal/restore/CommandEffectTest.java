@@ -3,7 +3,7 @@ package io.quorate.cli.internal.restore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.cli.Cli;
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.version.internal.HybridLogicalClock;
 import java.io.IOException;
 import java.nio.file.Files;

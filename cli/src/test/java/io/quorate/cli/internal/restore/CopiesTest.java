@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.internal.StoreReader.DamageListener;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Envelope;
 import io.quorate.quorum.internal.atomic.Lineage;

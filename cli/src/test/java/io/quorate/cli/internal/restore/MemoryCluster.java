@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.server.grpc.GrpcNodeServer;

@@ -1,12 +1,13 @@
 package io.quorate.cli.internal.restore;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cli.Cli;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.PeerCall;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.StoreRecord;
 import io.quorate.server.NodeServer;
@@ -61,8 +62,8 @@ class OutlivedBackupsTest {
     /** As the call of a peer would, which carries the cluster's history. */
     private static void tellOfPurge(final NodeServer node, final long timestamp) {
         final ClusterHistory known = Objects.requireNonNull(
-                node.node().answer(handshake(ClusterHistory.UNKNOWN)).history());
-        node.node().answer(handshake(known.withPurge(timestamp)));
+                NodeParts.of(node.node()).answer(handshake(ClusterHistory.UNKNOWN)).history());
+        NodeParts.of(node.node()).answer(handshake(known.withPurge(timestamp)));
     }
 
     private static PeerCall handshake(final ClusterHistory history) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.internal.restore;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,7 +11,7 @@ import io.quorate.AtomicKeys;
 import io.quorate.QuorateClient;
 import io.quorate.cli.Cli;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.server.NodeServer;
@@ -48,7 +49,7 @@ class PurgedKeysRestoreTest {
     @BeforeEach
     void startOldCluster() throws Exception {
         old = start("old", 3);
-        old.forEach(node -> node.node().setAtomicHorizonMs(1_000));
+        old.forEach(node -> NodeParts.of(node.node()).setAtomicHorizonMs(1_000));
         keys = keysOf(old.get(0));
         for (final String key : List.of("early", "late", "kept")) {
             keys.put(key, "valid");

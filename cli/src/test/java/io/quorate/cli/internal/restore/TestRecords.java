@@ -2,9 +2,9 @@ package io.quorate.cli.internal.restore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.node.PeerEntry;
-import io.quorate.node.RecordImport;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.RecordImport;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.version.internal.HybridLogicalClock;

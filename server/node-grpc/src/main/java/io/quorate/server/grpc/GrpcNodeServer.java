@@ -1,5 +1,6 @@
 package io.quorate.server.grpc;
 
+import io.quorate.node.internal.NodeParts;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -221,7 +222,7 @@ public final class GrpcNodeServer implements AutoCloseable {
             throw new IOException("cannot listen on " + options.listen() + ": " + cause.getMessage(), e);
         }
         loops.trimRegularly();
-        loops.watchLoad(node::noteOverload);
+        loops.watchLoad(NodeParts.of(node)::noteOverload);
         final GrpcNodeServer started = new GrpcNodeServer(
                 node,
                 server,
@@ -347,7 +348,7 @@ public final class GrpcNodeServer implements AutoCloseable {
         health.setStatus(KVStoreGrpc.SERVICE_NAME, ServingStatus.SERVING);
         health.setStatus(ReplicaGrpc.SERVICE_NAME, ServingStatus.SERVING);
         health.setStatus(StreamMethod.SERVICE, ServingStatus.SERVING);
-        node.onStanding(standing ->
+        NodeParts.of(node).onStanding(standing ->
                 health.setStatus(VOTE, standing == Standing.VOTES ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
         if (credentials != null) {
             credentials

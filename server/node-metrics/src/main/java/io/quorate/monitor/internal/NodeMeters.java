@@ -1,5 +1,6 @@
 package io.quorate.monitor.internal;
 
+import io.quorate.node.internal.NodeParts;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -11,9 +12,9 @@ import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
-import io.quorate.node.AnswerListener;
 import io.quorate.node.NodeMeter;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.AnswerListener;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -68,7 +69,7 @@ final class NodeMeters implements MeterBinder, AutoCloseable {
                 .strongReference(true)
                 .register(registry);
         meters.forEach(meter -> register(meter, registry));
-        node.listen(new Requests(registry));
+        NodeParts.of(node).listen(new Requests(registry));
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
@@ -95,7 +96,7 @@ final class NodeMeters implements MeterBinder, AutoCloseable {
 
     @Override
     public void close() {
-        node.listen(null);
+        NodeParts.of(node).listen(null);
         collections.close();
     }
 

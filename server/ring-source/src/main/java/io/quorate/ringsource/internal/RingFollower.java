@@ -1,5 +1,6 @@
 package io.quorate.ringsource.internal;
 
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.node.internal.HistoryRecord;
@@ -228,7 +229,7 @@ public final class RingFollower implements HistorySource, AutoCloseable {
             }
             if (!served.withRoster(null).withCluster(null).equals(next)) {
                 checkSettings(ring, node.config());
-                node.followRing(next);
+                NodeParts.of(node).followRing(next);
                 LOG.info(
                         "{} serves the ring of epoch {}, with {}{}",
                         next.selfName(),

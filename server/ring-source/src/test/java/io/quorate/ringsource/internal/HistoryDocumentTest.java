@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.ClusterHistory;
 import io.quorate.node.internal.HistoryRecord;
+import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.ring.StoreRecord;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorate.node.internal;
 
-import io.quorate.node.ClusterHistory;
+import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.ring.StoreRecord;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,7 @@
 package io.quorate.node.internal;
 
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerCall;
-import io.quorate.node.StoreSync;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.ring.NodeDescriptor;
 import java.util.List;
 

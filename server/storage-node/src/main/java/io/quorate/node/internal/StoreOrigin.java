@@ -1,12 +1,12 @@
 package io.quorate.node.internal;
 
-import io.quorate.node.ClusterHistory;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.internal.history.BackupMark;
 import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.StoreRoster.Phase;
+import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.ring.StoredRing;
 import io.quorate.ring.RingState;
 import java.util.List;

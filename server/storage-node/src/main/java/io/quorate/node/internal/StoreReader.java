@@ -1,7 +1,7 @@
 package io.quorate.node.internal;
 
-import io.quorate.node.PeerEntry;
 import io.quorate.node.RingPlace;
+import io.quorate.node.internal.message.PeerEntry;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

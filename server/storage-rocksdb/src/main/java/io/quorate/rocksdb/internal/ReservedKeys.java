@@ -1,10 +1,10 @@
 package io.quorate.rocksdb.internal;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.RingPlace;
 import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.StoreRefusedException;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.internal.AtomicNames;
 import java.io.IOException;
 import java.util.ArrayList;

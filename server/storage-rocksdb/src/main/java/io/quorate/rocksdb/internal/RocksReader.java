@@ -1,9 +1,9 @@
 package io.quorate.rocksdb.internal;
 
-import io.quorate.node.PeerEntry;
 import io.quorate.node.RingPlace;
 import io.quorate.node.internal.StoreLabel;
 import io.quorate.node.internal.StoreReader;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.transport.ReplicaReply;
 import java.io.IOException;
 import java.nio.ByteBuffer;

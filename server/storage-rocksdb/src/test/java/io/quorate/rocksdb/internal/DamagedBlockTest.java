@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.PeerEntry;
 import io.quorate.node.RingPlace;
 import io.quorate.node.internal.StoreReader;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.TestReply;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.DiskOptions;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.Reserve;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.TestReply;
 import java.io.IOException;

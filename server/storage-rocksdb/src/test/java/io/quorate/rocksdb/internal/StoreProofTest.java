@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.PeerEntry;
 import io.quorate.node.SyncMode;
 import io.quorate.node.internal.StoreReader;
 import io.quorate.node.internal.StoreRefusedException;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.SeededRandom;
 import java.io.IOException;

@@ -1,16 +1,17 @@
 package io.quorate.rocksdb.internal;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
-import io.quorate.node.ReserveWrites;
+
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.FakeEnv;
 import io.quorate.testkit.TestRequest;
@@ -105,13 +106,13 @@ final class Stores implements AutoCloseable {
 
     CompletableFuture<Object> forget(final byte[] key, final long timestamp) {
         final CompletableFuture<Object> answer = new CompletableFuture<>();
-        node.forget(new PeerEntry(key, false, timestamp, 1, new byte[0]), sinkOf(answer));
+        NodeParts.of(node).forget(new PeerEntry(key, false, timestamp, 1, new byte[0]), sinkOf(answer));
         return answer;
     }
 
     Object put(final PeerEntry entry, final Reserve reserve) throws Exception {
         final CompletableFuture<Object> answer = new CompletableFuture<>();
-        ReserveWrites.put(node, entry, reserve, sinkOf(answer));
+        NodeParts.of(node).store().put(entry, reserve, sinkOf(answer));
         return answer.get(60, TimeUnit.SECONDS);
     }
 

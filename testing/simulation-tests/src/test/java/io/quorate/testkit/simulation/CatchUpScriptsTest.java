@@ -1,14 +1,15 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerCall;
-import io.quorate.node.RepairScope;
-import io.quorate.node.RepairState;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.RepairScope;
+import io.quorate.node.internal.message.RepairState;
 import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
@@ -111,12 +112,12 @@ final class CatchUpScriptsTest {
     }
 
     private RepairState repair(final int number, final RepairScope scope) {
-        final long before = node(number).node.repair(scope).endedCount();
-        for (int second = 0; second < 50 && node(number).node.repair(null).endedCount() == before; second++) {
+        final long before = NodeParts.of(node(number).node).repair(scope).endedCount();
+        for (int second = 0; second < 50 && NodeParts.of(node(number).node).repair(null).endedCount() == before; second++) {
             runSeconds(1);
         }
-        assertEquals(before + 1, node(number).node.repair(null).endedCount());
-        return node(number).node.repair(null);
+        assertEquals(before + 1, NodeParts.of(node(number).node).repair(null).endedCount());
+        return NodeParts.of(node(number).node).repair(null);
     }
 
     private static boolean asksForRecords(final PeerCall call) {
@@ -135,7 +136,7 @@ final class CatchUpScriptsTest {
 
         assertTrue(areEqual());
         assertEquals(1_500, meter(0, "quorate.node.pulled.writes"));
-        assertEquals(1, node(0).node.repair(null).endedCount(), "comparisons are no repairs");
+        assertEquals(1, NodeParts.of(node(0).node).repair(null).endedCount(), "comparisons are no repairs");
     }
 
     @Test
@@ -263,7 +264,7 @@ final class CatchUpScriptsTest {
     void shouldCountNoMissedWriteWhenItPullsOneThatIsInFlight() {
         startThree();
         node(0).stallsAnswer = call -> true;
-        node(0).node.repair(RepairScope.DEFAULT);
+        NodeParts.of(node(0).node).repair(RepairScope.DEFAULT);
         runSeconds(2);
         node(1).ask(TestRequest.store(key(1), VALUE, version(1)));
 
@@ -271,7 +272,7 @@ final class CatchUpScriptsTest {
         runSeconds(2);
 
         assertEquals(1, node(0).keys.entryCount());
-        assertEquals(0, node(0).node.repair(null).missedCount());
+        assertEquals(0, NodeParts.of(node(0).node).repair(null).missedCount());
         assertEquals(0, meter(0, "quorate.node.pulled.writes"));
     }
 
@@ -288,7 +289,7 @@ final class CatchUpScriptsTest {
 
         node(0).resume();
         runSeconds(600);
-        assertEquals(100, node(0).node.repair(null).missedCount());
+        assertEquals(100, NodeParts.of(node(0).node).repair(null).missedCount());
     }
 
     @Test
@@ -492,7 +493,7 @@ final class CatchUpScriptsTest {
         start(3, node -> node.repairEveryNs = SyncOptions.NEVER);
         fill(1, 1);
         node(0).stallsAnswer = CatchUpScriptsTest::asksForRecords;
-        node(0).node.repair(RepairScope.DEFAULT);
+        NodeParts.of(node(0).node).repair(RepairScope.DEFAULT);
         runSeconds(1);
         node(0).stallsAnswer = call -> false;
         delete(0, 0, 1, 2);
@@ -519,7 +520,7 @@ final class CatchUpScriptsTest {
         start(3, node -> node.repairEveryNs = SyncOptions.NEVER);
         fill(1, 1);
         node(0).stallsNextWrite = true;
-        node(0).node.repair(RepairScope.DEFAULT);
+        NodeParts.of(node(0).node).repair(RepairScope.DEFAULT);
         runSeconds(1);
         delete(0, 0, 1, 2);
         outlastTheGrace();
@@ -571,7 +572,7 @@ final class CatchUpScriptsTest {
         start(3, node -> node.repairEveryNs = SyncOptions.NEVER);
         fill(1, 1);
         node(0).stallsNextWrite = true;
-        node(0).node.repair(RepairScope.DEFAULT);
+        NodeParts.of(node(0).node).repair(RepairScope.DEFAULT);
         runSeconds(1);
         delete(0, 0, 1, 2);
         nodes.forEach(ScriptedNode::raiseEpoch);
@@ -719,7 +720,7 @@ final class CatchUpScriptsTest {
     void shouldNotBeBehindWhenAnOverloadPostponesEveryComparison() {
         startThree();
         for (int second = 0; second < 3_600; second += 10) {
-            node(0).node.noteOverload();
+            NodeParts.of(node(0).node).noteOverload();
             runSeconds(10);
             assertFalse(ageOf(0).isBehind());
         }

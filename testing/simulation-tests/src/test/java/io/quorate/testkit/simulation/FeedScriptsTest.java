@@ -1,5 +1,6 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -9,9 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.quorum.internal.atomic.Ballots;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.internal.AtomicNames;
@@ -73,7 +74,7 @@ final class FeedScriptsTest {
             ask(write);
             assertEquals(FeedFields.NOTICE_BYTES, next(ALL).valueLength());
         }
-        node.forget(new PeerEntry(KEY, false, version.timestamp(), version.writerId(), new byte[0]), new End());
+        NodeParts.of(node).forget(new PeerEntry(KEY, false, version.timestamp(), version.writerId(), new byte[0]), new End());
         assertEquals(FeedFields.NOTICE_BYTES, next(ALL).valueLength());
 
         ask(TestRequest.of(ReplicaRequest.PREPARE, KEY, new byte[0], version));

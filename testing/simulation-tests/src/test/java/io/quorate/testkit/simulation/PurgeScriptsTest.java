@@ -1,19 +1,20 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.ClusterHistory;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerCall;
-import io.quorate.node.PurgeStep;
-import io.quorate.node.RepairScope;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.MemberChange;
 import io.quorate.node.internal.StoreOrigin;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.PurgeStep;
+import io.quorate.node.internal.message.RepairScope;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Envelope;
 import io.quorate.quorum.internal.atomic.Lineage;
@@ -118,7 +119,7 @@ final class PurgeScriptsTest {
     }
 
     private void repair(final int number) {
-        node(number).node.repair(RepairScope.DEFAULT);
+        NodeParts.of(node(number).node).repair(RepairScope.DEFAULT);
         runSeconds(5);
     }
 
@@ -344,10 +345,10 @@ final class PurgeScriptsTest {
                 .withPurge(floor);
         final Function<ClusterHistory, PeerCall> handshake =
                 history -> new PeerCall(caller, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history);
-        node(0).node.answer(handshake.apply(known));
-        node(1).node.answer(handshake.apply(known));
+        NodeParts.of(node(0).node).answer(handshake.apply(known));
+        NodeParts.of(node(1).node).answer(handshake.apply(known));
 
-        node(2).node.answer(handshake.apply(known.withConfirmedFloor(floor)));
+        NodeParts.of(node(2).node).answer(handshake.apply(known.withConfirmedFloor(floor)));
         runSeconds(30);
 
         assertEquals(ReplicaReply.ABSENT, stateOf(2));
@@ -447,7 +448,7 @@ final class PurgeScriptsTest {
 
         awaitPurge();
 
-        assertTrue(node(2).node.repair(null).isRunning());
+        assertTrue(NodeParts.of(node(2).node).repair(null).isRunning());
         assertAllEmpty();
     }
 
@@ -558,7 +559,7 @@ final class PurgeScriptsTest {
     @Test
     void shouldPurgeNothingWhenAMemberRunsAnOlderRelease() {
         start(3);
-        node(2).node.setAtomicHorizonMs(NodeConfig.KEEP_TOMBSTONES);
+        NodeParts.of(node(2).node).setAtomicHorizonMs(NodeConfig.KEEP_TOMBSTONES);
         node(2).answering = one -> new PeerAnswer(
                 one.self(),
                 one.standing(),

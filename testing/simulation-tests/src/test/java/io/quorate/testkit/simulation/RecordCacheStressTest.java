@@ -1,17 +1,18 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.rocksdb.internal.RocksEngines;
 import io.quorate.testkit.FakeEnv;
@@ -130,7 +131,7 @@ final class RecordCacheStressTest {
             begun.set(key, step);
             final CompletableFuture<TestReply> answer = new CompletableFuture<>();
             if (step % DROP_EVERY == 0) {
-                node.forget(new PeerEntry(key(key), false, step - 1, 1, new byte[0]), sinkOf(answer));
+                NodeParts.of(node).forget(new PeerEntry(key(key), false, step - 1, 1, new byte[0]), sinkOf(answer));
             } else {
                 node.handle(store(key, step), new NodeReply(), sinkOf(answer));
             }

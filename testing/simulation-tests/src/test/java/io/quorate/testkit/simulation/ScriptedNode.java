@@ -1,19 +1,20 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.HashTree;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerCall;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
 import io.quorate.node.StoreFacts;
-import io.quorate.node.StoreSync;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster.Phase;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
@@ -95,7 +96,7 @@ final class ScriptedNode {
         final List<NodeDescriptor> members =
                 all.stream().map(other -> NodeDescriptor.of(other.name)).toList();
         node = new StorageNode(NodeConfig.of(name, members).withTombstoneGraceMs(graceMs), new Engine(), env);
-        node.setAtomicHorizonMs(HORIZON_MS);
+        NodeParts.of(node).setAtomicHorizonMs(HORIZON_MS);
         isUp = true;
         new StoreSync(node, new Network(), options.withUpkeep(SyncOptions.NEVER, repairEveryNs), env).start();
     }
@@ -250,7 +251,7 @@ final class ScriptedNode {
                 }
                 final PeerAnswer answer;
                 try {
-                    answer = other.answering.apply(other.node.answer(other.hearing.apply(call)));
+                    answer = other.answering.apply(NodeParts.of(other.node).answer(other.hearing.apply(call)));
                 } catch (final SalvageDeferredException e) {
                     callback.onFailure(e.getMessage());
                     return;

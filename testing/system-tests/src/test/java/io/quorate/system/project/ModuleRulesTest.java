@@ -107,7 +107,7 @@ class ModuleRulesTest {
             .haveNameMatching("io\\.quorate\\.node\\.(?!StoreSync).*")
             .should()
             .dependOnClassesThat()
-            .haveFullyQualifiedName("io.quorate.node.StoreSync");
+            .haveFullyQualifiedName("io.quorate.node.internal.StoreSync");
 
     @ArchTest
     static final ArchRule NODE_REQUESTS_KNOWS_CORE_NODE_AND_NETTY = onlyKnow(

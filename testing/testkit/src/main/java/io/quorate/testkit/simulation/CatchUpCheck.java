@@ -1,7 +1,7 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.PeerCall;
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.internal.AtomicNames;

@@ -1,12 +1,13 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.NodeReply;
-import io.quorate.node.PeerCall;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
-import io.quorate.node.StoreSync;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.ring.Standing;
 import io.quorate.testkit.TestRequest;
 import io.quorate.version.Version;
@@ -64,7 +65,7 @@ final class ForeignCluster {
         final PeerNetwork network = new PeerNetwork() {
             @Override
             public void call(final String other, final PeerCall call, final Callback callback) {
-                steps.add(() -> callback.onAnswer(nodeOf(other).answer(call)));
+                steps.add(() -> callback.onAnswer(NodeParts.of(nodeOf(other)).answer(call)));
             }
 
             @Override

@@ -1,8 +1,8 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.ClusterHistory;
 import io.quorate.node.internal.HistoryRecord;
 import io.quorate.node.internal.HistorySource;
+import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.testkit.internal.SeededRandom;
 import java.util.List;
 

@@ -1,17 +1,18 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.ClusterHistory;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerCall;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
-import io.quorate.node.StoreSync;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.ServedEpoch;
+import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
@@ -182,10 +183,10 @@ final class SimulatedNode {
 
     private StorageNode open() {
         final StorageNode opened = new StorageNode(config, hasTree ? new ScannedTree(engine) : engine, env);
-        opened.setAtomicHorizonMs(atomicHorizonMs);
+        NodeParts.of(opened).setAtomicHorizonMs(atomicHorizonMs);
         final int crashesBefore = crashCount;
         if (ignoresConditions) {
-            opened.refuseShortSets();
+            NodeParts.of(opened).refuseShortSets();
         } else {
             opened.holdRequests((delayNs, task) -> process.after(delayNs, () -> {
                 if (crashesBefore == crashCount) {
@@ -242,13 +243,13 @@ final class SimulatedNode {
     /** Makes it serve conditional prepares as reads, as an older release does. */
     void ignoreConditions() {
         ignoresConditions = true;
-        node.refuseShortSets();
+        NodeParts.of(node).refuseShortSets();
         node.releaseHeldRequests();
     }
 
     void setAtomicHorizonMs(final long horizonMs) {
         atomicHorizonMs = horizonMs;
-        node.setAtomicHorizonMs(horizonMs);
+        NodeParts.of(node).setAtomicHorizonMs(horizonMs);
     }
 
     /** As a server does every few seconds. */
@@ -273,7 +274,7 @@ final class SimulatedNode {
                 List.of(),
                 false,
                 null);
-        return up ? Objects.requireNonNull(node.answer(handshake).history()) : ClusterHistory.UNKNOWN;
+        return up ? Objects.requireNonNull(NodeParts.of(node).answer(handshake).history()) : ClusterHistory.UNKNOWN;
     }
 
     private SimulatedEnv sameAtEachStart() {
@@ -284,7 +285,7 @@ final class SimulatedNode {
     @Nullable
     PeerAnswer answer(final PeerCall call) {
         try {
-            return up && foreignNode == null ? node.answer(call) : null;
+            return up && foreignNode == null ? NodeParts.of(node).answer(call) : null;
         } catch (final SalvageDeferredException e) {
             return null;
         }
@@ -440,7 +441,7 @@ final class SimulatedNode {
             return;
         }
         try {
-            node.followRing(ring);
+            NodeParts.of(node).followRing(ring);
         } catch (final IllegalArgumentException e) {
             world.note(() -> name() + " refuses a ring: " + e.getMessage());
         }

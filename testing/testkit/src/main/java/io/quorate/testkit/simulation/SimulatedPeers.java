@@ -1,10 +1,10 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerCall;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.StoreRecord;
 import java.util.ArrayList;
 import java.util.List;

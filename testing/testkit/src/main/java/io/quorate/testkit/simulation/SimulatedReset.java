@@ -1,8 +1,8 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.ClockResetStep;
-import io.quorate.node.PeerEntry;
-import io.quorate.node.RecordImport;
+import io.quorate.node.internal.ClockResetStep;
+import io.quorate.node.internal.RecordImport;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.reset.ClockReset;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Envelope;

@@ -1,8 +1,8 @@
 package io.quorate.node.internal.cleanup;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerEntry;
-import io.quorate.node.PurgeStep;
+import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PurgeStep;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.PeerRequest.PurgeAtomic;
 import io.quorate.node.internal.peer.Peers;

@@ -1,7 +1,7 @@
 package io.quorate.node.internal.cleanup;
 
-import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.DueIndex;
 import io.quorate.node.internal.store.LocalStore;

@@ -1,9 +1,9 @@
 package io.quorate.node.internal.cleanup;
 
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.RingSnapshot;

@@ -1,9 +1,9 @@
 package io.quorate.node.internal.cleanup;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PurgeLimits;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.version.internal.HybridLogicalClock;

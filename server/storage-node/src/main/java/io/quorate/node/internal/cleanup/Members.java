@@ -1,6 +1,6 @@
 package io.quorate.node.internal.cleanup;
 
-import io.quorate.node.PeerAnswer;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.ring.NodeDescriptor;

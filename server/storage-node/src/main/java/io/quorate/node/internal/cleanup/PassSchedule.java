@@ -1,6 +1,6 @@
 package io.quorate.node.internal.cleanup;
 
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.CurrentRing;

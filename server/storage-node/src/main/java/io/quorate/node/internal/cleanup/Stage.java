@@ -1,6 +1,6 @@
 package io.quorate.node.internal.cleanup;
 
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.message.PeerEntry;
 import java.util.List;
 import java.util.function.Consumer;
 

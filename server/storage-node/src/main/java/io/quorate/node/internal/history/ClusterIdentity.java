@@ -1,9 +1,9 @@
 package io.quorate.node.internal.history;
 
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.ClusterHistory.Origin;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.internal.history.StoreRoster.Phase;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.ClusterHistory.Origin;
 import io.quorate.ring.StoreRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

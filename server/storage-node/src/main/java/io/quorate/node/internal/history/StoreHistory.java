@@ -1,11 +1,12 @@
 package io.quorate.node.internal.history;
 
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.ClusterHistory.Origin;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.internal.history.StoreRoster.Phase;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.ClusterHistory.Origin;
+import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PurgeLimits;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 package io.quorate.node.internal.history;
 
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.StoreFacts;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.ring.StoreRecord;
 import java.util.Map;
 import java.util.StringJoiner;

@@ -1,8 +1,8 @@
 package io.quorate.node.internal.peer;
 
 import io.quorate.node.HashTree;
-import io.quorate.node.RangeDigests;
 import io.quorate.node.RingPlace;
+import io.quorate.node.internal.message.RangeDigests;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.KeyDigest;
 import io.quorate.node.internal.store.LocalStore;

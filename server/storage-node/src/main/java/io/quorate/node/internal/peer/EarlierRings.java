@@ -1,7 +1,7 @@
 package io.quorate.node.internal.peer;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerAnswer;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.ring.HiddenKeys;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;

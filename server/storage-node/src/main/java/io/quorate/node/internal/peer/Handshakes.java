@@ -1,11 +1,11 @@
 package io.quorate.node.internal.peer;
 
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.StoreRoster.Phase;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.ring.CurrentRing;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,13 +1,13 @@
 package io.quorate.node.internal.peer;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.HistoryRecord;
 import io.quorate.node.internal.HistorySource;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.WriteMarks;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.ring.PullPlan;
 import io.quorate.ring.StoreRecord;

@@ -1,12 +1,12 @@
 package io.quorate.node.internal.peer;
 
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerCall;
-import io.quorate.node.PeerEntry;
-import io.quorate.node.PurgeStep;
-import io.quorate.node.RangeDigests;
-import io.quorate.node.RangeQuery;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PurgeStep;
+import io.quorate.node.internal.message.RangeDigests;
+import io.quorate.node.internal.message.RangeQuery;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.ring.StoreRecord;
 import java.util.List;

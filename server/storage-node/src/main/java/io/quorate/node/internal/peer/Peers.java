@@ -1,11 +1,11 @@
 package io.quorate.node.internal.peer;
 
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.WriteMarks;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.store.PeerClocks;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.StoreRecord;

@@ -1,9 +1,9 @@
 package io.quorate.node.internal.pull;
 
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.store.LocalStore;
 

@@ -1,9 +1,9 @@
 package io.quorate.node.internal.pull;
 
 import io.quorate.node.HashTree;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.RangeDigests;
 import io.quorate.node.RingPlace;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.RangeDigests;
 import io.quorate.node.internal.pull.PullTask.Step;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.KeyDigest;

@@ -1,9 +1,9 @@
 package io.quorate.node.internal.pull;
 
 import io.quorate.node.NodeReply;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.store.FullShares;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.ring.internal.AtomicNames;

@@ -1,9 +1,9 @@
 package io.quorate.node.internal.pull;
 
 import io.quorate.node.HashTree;
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.RingPlace;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.Range;

@@ -1,8 +1,8 @@
 package io.quorate.node.internal.reset;
 
-import io.quorate.node.ClockResetStep;
-import io.quorate.node.ClockResetStep.Kind;
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.ClockResetStep;
+import io.quorate.node.internal.ClockResetStep.Kind;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.version.internal.HybridLogicalClock;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.quorate.node.internal.ring;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;

@@ -185,7 +185,7 @@ public final class NodeRing {
         }
     }
 
-    /** See {@code StorageNode.followRing}. */
+    /** See {@code NodeParts.followRing}. */
     public synchronized void follow(final RingState next) {
         ring.checkSuccessor(next);
         if (onLaterRing != null && isAccepted && !hasKeysFor(next)) {

@@ -1,6 +1,6 @@
 package io.quorate.node.internal.ring;
 
-import io.quorate.node.RangeQuery;
+import io.quorate.node.internal.message.RangeQuery;
 import java.util.Arrays;
 import java.util.List;
 import org.agrona.collections.LongArrayList;

@@ -1,7 +1,7 @@
 package io.quorate.node.internal.store;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.internal.history.PurgeLimits;
+import io.quorate.node.internal.message.PurgeLimits;
 import io.quorate.ring.KeyHash;
 import io.quorate.time.Env;
 import io.quorate.version.internal.HybridLogicalClock;

@@ -1,6 +1,6 @@
 package io.quorate.node.internal.store;
 
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;

@@ -1,7 +1,7 @@
 package io.quorate.node.internal.store;
 
-import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaReply;

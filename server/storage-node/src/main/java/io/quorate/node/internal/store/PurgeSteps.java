@@ -1,7 +1,7 @@
 package io.quorate.node.internal.store;
 
-import io.quorate.node.PeerEntry;
 import io.quorate.node.Reserve;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.internal.AtomicNames;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.node.internal.store;
 
 import io.quorate.node.NodeReply;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import java.util.List;

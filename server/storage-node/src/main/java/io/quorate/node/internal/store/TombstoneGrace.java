@@ -1,9 +1,9 @@
 package io.quorate.node.internal.store;
 
-import io.quorate.node.ClusterHistory;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.RingState;
 import io.quorate.ring.internal.AtomicNames;
 import io.quorate.time.Env;

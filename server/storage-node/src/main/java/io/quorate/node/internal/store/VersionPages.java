@@ -1,6 +1,6 @@
 package io.quorate.node.internal.store;
 
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.ring.TokenRanges;
 import io.quorate.node.internal.store.PageReader.Page;

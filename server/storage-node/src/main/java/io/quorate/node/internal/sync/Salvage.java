@@ -1,7 +1,7 @@
 package io.quorate.node.internal.sync;
 
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.LocalStore;

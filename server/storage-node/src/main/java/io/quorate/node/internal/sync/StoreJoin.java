@@ -1,9 +1,9 @@
 package io.quorate.node.internal.sync;
 
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.peer.PeerAnswers;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;

@@ -1,10 +1,10 @@
 package io.quorate.node.internal.upkeep;
 
-import io.quorate.node.RepairScope;
-import io.quorate.node.RepairState;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.message.RepairScope;
+import io.quorate.node.internal.message.RepairState;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.pull.ReplicaComparison;
 import io.quorate.node.internal.ring.CurrentRing;

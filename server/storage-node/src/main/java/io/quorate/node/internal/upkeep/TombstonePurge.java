@@ -1,14 +1,14 @@
 package io.quorate.node.internal.upkeep;
 
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
-import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PurgeLimits;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.CurrentRing;

@@ -1,5 +1,6 @@
 package io.quorate.testkit.contract.internal;
 
+import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -8,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.FakeEnv;
 import io.quorate.testkit.TestRequest;
@@ -220,7 +221,7 @@ public abstract class StorageEngineContract {
     private void forget(final byte[] key, final Version version) {
         assertNotNull(node);
         final EngineCaller caller = caller();
-        node.forget(new PeerEntry(key, false, version.timestamp(), version.writerId(), NO_BOUND), caller);
+        NodeParts.of(node).forget(new PeerEntry(key, false, version.timestamp(), version.writerId(), NO_BOUND), caller);
         caller.await();
     }
 

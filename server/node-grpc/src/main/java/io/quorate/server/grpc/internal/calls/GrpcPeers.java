@@ -3,9 +3,9 @@ package io.quorate.server.grpc.internal.calls;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerCall;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.proto.v1.ScanResponse;
 import io.quorate.ring.NodeDescriptor;
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The other members of a node's ring, over gRPC: for a {@link io.quorate.node.StoreSync}.
+ * The other members of a node's ring, over gRPC: for a {@link io.quorate.node.internal.StoreSync}.
  *
  * <p><b>Threads.</b> One thread of its own makes all callbacks. {@link #close} waits for it.
  */

@@ -1,5 +1,6 @@
 package io.quorate.server.grpc.internal.server;
 
+import io.quorate.node.internal.NodeParts;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.ServerServiceDefinition;
@@ -7,8 +8,8 @@ import io.quorate.internal.files.BuildCommit;
 import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
-import io.quorate.node.RecordImport;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.RecordImport;
 import io.quorate.proto.kvstore.GetRequest;
 import io.quorate.proto.kvstore.GetResponse;
 import io.quorate.proto.kvstore.KVStoreGrpc;
@@ -192,15 +193,15 @@ public final class KvStoreMethods {
                     .setCommit(Objects.requireNonNullElse(BuildCommit.ofThisProgram(), ""))
                     .setRelease(ReleaseNumber.CURRENT)
                     .setFeatures(state.features())
-                    .setFloorLeadMs(storage.floorLeadMs())
-                    .setMaxBehindMs(storage.maxBehindMs())
+                    .setFloorLeadMs(NodeParts.of(storage).floorLeadMs())
+                    .setMaxBehindMs(NodeParts.of(storage).maxBehindMs())
                     .setCondition(ConditionMessages.of(storage.condition()))
                     .setRepairAge(ConditionMessages.of(storage.repairAge()))
                     .setIsRestoring(new RecordImport(storage).isRestoring())
                     .setLimits(NodeLimits.newBuilder()
                             .setMaxKeyBytes(storage.config().maxKeyBytes())
                             .setMaxValueBytes(storage.config().maxValueBytes())
-                            .setRefusesAtomicKeys(storage.refusesAtomicKeys()))
+                            .setRefusesAtomicKeys(NodeParts.of(storage).whyNoAtomicKeys() != null))
                     .setCapabilities(Capabilities.QUORATE_NODE);
             for (final RingMember member : state.members()) {
                 out.putNodes(member.node().name(), member.active());

@@ -1,9 +1,9 @@
 package io.quorate.server.grpc.internal.server;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.quorate.node.ClockResetStep;
-import io.quorate.node.PeerEntry;
-import io.quorate.node.RecordImport;
+import io.quorate.node.internal.ClockResetStep;
+import io.quorate.node.internal.RecordImport;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.proto.v1.ImportResponse;
 import io.quorate.proto.v1.ResetClockRequest;
 import io.quorate.proto.v1.ScanEntry;

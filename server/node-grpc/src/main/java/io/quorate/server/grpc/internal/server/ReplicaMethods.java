@@ -1,5 +1,6 @@
 package io.quorate.server.grpc.internal.server;
 
+import io.quorate.node.internal.NodeParts;
 import com.google.protobuf.ByteString;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -7,8 +8,8 @@ import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
-import io.quorate.node.RepairState;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.message.RepairState;
 import io.quorate.proto.v1.AtomicRequest;
 import io.quorate.proto.v1.AtomicResponse;
 import io.quorate.proto.v1.GetRingRequest;
@@ -50,7 +51,7 @@ public final class ReplicaMethods {
             final StorageNode node, final RepairRequest request, final StreamObserver<RepairResponse> observer) {
         final RepairState state;
         try {
-            state = node.repair(request.hasBegin() ? StoreMessages.of(request.getBegin()) : null);
+            state = NodeParts.of(node).repair(request.hasBegin() ? StoreMessages.of(request.getBegin()) : null);
         } catch (final IllegalStateException | IllegalArgumentException e) {
             observer.onError(
                     Status.FAILED_PRECONDITION.withDescription(e.getMessage()).asRuntimeException());
@@ -74,7 +75,7 @@ public final class ReplicaMethods {
                 .setIncarnationHigh(node.incarnationHigh())
                 .setIncarnationLow(node.incarnationLow())
                 .setRingEpoch(node.ringState().epoch())
-                .setWallMs(node.wallMs())
+                .setWallMs(NodeParts.of(node).wallMs())
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.server.grpc.internal.server;
 
+import io.quorate.node.internal.NodeParts;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.ServerCallHandler;
@@ -92,7 +93,7 @@ public final class ScanService implements AutoCloseable {
 
     private ScanResponse page(final ScanRequest request) {
         if (request.hasFrom()) {
-            return StoreMessages.of(node.answer(StoreMessages.of(request)))
+            return StoreMessages.of(NodeParts.of(node).answer(StoreMessages.of(request)))
                     .setNode(ReplicaMethods.infoOf(node))
                     .build();
         }

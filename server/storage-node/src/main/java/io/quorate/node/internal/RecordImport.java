@@ -1,8 +1,11 @@
-package io.quorate.node;
+package io.quorate.node.internal;
 
-import io.quorate.node.internal.StoreOrigin;
+import io.quorate.node.NodeReply;
+import io.quorate.node.ReplySink;
+import io.quorate.node.StorageNode;
 import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.store.InFlight;
 import io.quorate.ring.RingState;
 import io.quorate.ring.internal.AtomicNames;
@@ -65,6 +68,7 @@ public final class RecordImport {
             false);
 
     private final StorageNode node;
+    private final NodeParts parts;
 
     /**
      * Creates an import into a node.
@@ -73,6 +77,7 @@ public final class RecordImport {
      */
     public RecordImport(final StorageNode node) {
         this.node = node;
+        this.parts = NodeParts.of(node);
     }
 
     /**
@@ -81,7 +86,7 @@ public final class RecordImport {
      * @return the origin of its store
      */
     public StoreOrigin origin() {
-        return StoreOrigin.of(node.store().engine().facts());
+        return StoreOrigin.of(parts.store().engine().facts());
     }
 
     /**
@@ -133,7 +138,7 @@ public final class RecordImport {
             if (refusesDeleted
                     && records.stream()
                             .anyMatch(record ->
-                                    mayBeDeleted(record, node.store().ballots().get(), node.wallMs()))) {
+                                    mayBeDeleted(record, parts.store().ballots().get(), parts.wallMs()))) {
                 tally.fail(new Refusal("it has purged atomic keys since the backups were checked", false));
             } else if (hasOutlivedGrace(records, backupMs)) {
                 tally.fail(OUTLIVED_GRACE);
@@ -186,7 +191,7 @@ public final class RecordImport {
      * @since 0.10.0
      */
     public void setRestoring(final boolean value) {
-        node.restoreMark().set(value);
+        parts.restoreMark().set(value);
     }
 
     /**
@@ -196,12 +201,12 @@ public final class RecordImport {
      * @since 0.10.0
      */
     public boolean isRestoring() {
-        return node.restoreMark().isSet();
+        return parts.restoreMark().isSet();
     }
 
     /** {@return whether the node has, or has had, records of atomic keys} */
     public boolean hasAtomicKeys() {
-        return node.store().mayHaveAtomicKeys();
+        return parts.store().mayHaveAtomicKeys();
     }
 
     /**
@@ -211,18 +216,18 @@ public final class RecordImport {
      * @since 0.7.0
      */
     public boolean hasOpenClockReset() {
-        final StoreHistory history = node.history();
+        final StoreHistory history = parts.history();
         return history != null && history.hasOpenClockReset();
     }
 
     /** {@return for how long the cluster remembers a deleted atomic key, in milliseconds} */
     public long atomicHorizonMs() {
-        return node.store().ballots().horizonMs();
+        return parts.store().ballots().horizonMs();
     }
 
     /** Every member records a purge before any tombstone is gone. The clock of a delete may be behind that of a backup. */
     private boolean hasOutlivedGrace(final List<PeerEntry> records, final long backupMs) {
-        final long purgedUpTo = node.store().grace().plainPurgedUpTo();
+        final long purgedUpTo = parts.store().grace().plainPurgedUpTo();
         return backupMs != 0
                 && purgedUpTo != 0
                 && HybridLogicalClock.wallMsOf(purgedUpTo) >= backupMs - HybridLogicalClock.DEFAULT_MAX_AHEAD_MS
@@ -234,7 +239,7 @@ public final class RecordImport {
 
     /** Later states of the key may have been purged. The restored one must not deny that their changes were applied. */
     private PeerEntry markedIfForgotten(final PeerEntry record) {
-        final long purgedUpTo = node.store().ballots().get();
+        final long purgedUpTo = parts.store().ballots().get();
         if (!AtomicNames.isState(record.key()) || Long.compareUnsigned(record.timestamp(), purgedUpTo) > 0) {
             return record;
         }
@@ -310,16 +315,16 @@ public final class RecordImport {
             this.effects = new ArrayList<>(Collections.nCopies(count, Effect.EQUAL));
             this.callback = callback;
             // Before the floor is read, as for a client's write.
-            this.inFlight = node.store().ballots().beginWrite();
+            this.inFlight = parts.store().ballots().beginWrite();
             // Counts as a pull: no tombstone may be purged while older versions are in flight.
-            node.store().pulls().begin();
-            this.asPage = node.store().pulls().pages().enter();
+            parts.store().pulls().begin();
+            this.asPage = parts.store().pulls().pages().enter();
         }
 
         void write(final int index, final PeerEntry record) {
             left.incrementAndGet();
             try {
-                node.store().put(record, sinkOf(index));
+                parts.store().put(record, sinkOf(index));
             } catch (final OutOfMemoryError e) {
                 fail(OUT_OF_MEMORY);
                 ended();
@@ -351,7 +356,7 @@ public final class RecordImport {
 
         void ended() {
             if (left.decrementAndGet() == 0) {
-                node.store().pulls().end();
+                parts.store().pulls().end();
                 inFlight.leave();
                 asPage.leave();
                 callback.accept(failure.get(), effects);

@@ -1,4 +1,4 @@
-package io.quorate.node;
+package io.quorate.node.internal.message;
 
 /** What a member that purges dead atomic keys asks of the others. An older release takes each for a look-up, and changes nothing. */
 public enum PurgeStep {

@@ -1,5 +1,6 @@
-package io.quorate.node;
+package io.quorate.node.internal.message;
 
+import io.quorate.node.NodeConfig;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import java.nio.ByteBuffer;

@@ -1,5 +1,6 @@
-package io.quorate.node;
+package io.quorate.node.internal.message;
 
+import io.quorate.node.RingPlace;
 import io.quorate.ring.StoreRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

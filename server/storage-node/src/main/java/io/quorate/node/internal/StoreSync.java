@@ -1,11 +1,17 @@
-package io.quorate.node;
+package io.quorate.node.internal;
 
-import io.quorate.node.internal.HistorySource;
-import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.StorageNode;
+import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.WriteMarks;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.RepairScope;
+import io.quorate.node.internal.message.RepairState;
 import io.quorate.node.internal.peer.PeerRequestHandler;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.ClientQuorums;
@@ -62,14 +68,15 @@ public final class StoreSync {
             final Env env,
             final @Nullable HistorySource source) {
         final NodeConfig config = node.config();
-        final LocalStore store = node.store();
-        final NodeRing ring = node.ring();
+        final NodeParts parts = NodeParts.of(node);
+final LocalStore store = parts.store();
+final NodeRing ring = parts.ring();
         final StoreRoster roster = new StoreRoster(store.engine(), config.selfName(), env, ring::setRoster);
         this.history = new StoreHistory(
                 store.engine(),
                 store.grace().purgeLimitOf(config.tombstoneGraceMs()),
                 roster.phase(),
-                known -> publish(known, options, node));
+                known -> publish(known, options, parts));
         history.declare(
                 ClientQuorums.declaredWriteQuorum(options, config.placement().replicationFactor()));
         final ClusterIdentity identity = new ClusterIdentity(store.engine(), roster, history);
@@ -80,12 +87,12 @@ public final class StoreSync {
                 new PeerRequestHandler(store, ring, roster, history, marks, identity, machine::prepareForSalvage, env);
         ring.revokeAcceptance();
         ring.onLaterRing(machine::onLaterRing);
-        node.attach(new Attached());
+        parts.attach(this);
         roster.setProgress("starts");
     }
 
     /** Passes on to the node what its requests and its clients need to know of the cluster's history. */
-    private static void publish(final ClusterHistory history, final SyncOptions options, final StorageNode node) {
+    private static void publish(final ClusterHistory history, final SyncOptions options, final NodeParts node) {
         final UUID id = history.isSettled() ? history.id() : null;
         final ClientQuorums quorums = new ClientQuorums(options.readQuorum(), history.writeQuorum());
         node.store().grace().setPlainPurgedUpTo(history.plainPurgedUpTo());
@@ -105,7 +112,7 @@ public final class StoreSync {
 
     /**
      * Turns atomic keys on for a cluster that an older release has bootstrapped, for good. They are on once all members have
-     * run this release. A new cluster has them anyway. Call it before {@link #start}, which tells the other members.
+     * agreed on an ID. A new cluster has them anyway. Call it before {@link #start}, which tells the other members.
      *
      * @throws java.io.UncheckedIOException if the store cannot remember it
      */
@@ -136,36 +143,15 @@ public final class StoreSync {
         machine.close();
     }
 
-    /**
-     * Answers a peer. May wait for the disk.
-     *
-     * @param call what the peer asks
-     * @return the answer
-     */
-    public PeerAnswer answer(final PeerCall call) {
+    PeerAnswer answer(final PeerCall call) {
         return handler.answer(call);
     }
 
-    /** A class of its own, so that {@code repair} does not become public API. */
-    private final class Attached implements PeerProtocol {
-        @Override
-        public PeerAnswer answer(final PeerCall call) {
-            return handler.answer(call);
-        }
+    RepairState repair(final @Nullable RepairScope scope) {
+        return machine.repair(scope);
+    }
 
-        @Override
-        public RepairState repair(final @Nullable RepairScope scope) {
-            return machine.repair(scope);
-        }
-
-        @Override
-        public StoreHistory history() {
-            return history;
-        }
-
-        @Override
-        public void close() {
-            machine.close();
-        }
+    StoreHistory history() {
+        return history;
     }
 }

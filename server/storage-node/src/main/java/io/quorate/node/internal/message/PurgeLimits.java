@@ -1,4 +1,4 @@
-package io.quorate.node.internal.history;
+package io.quorate.node.internal.message;
 
 /**
  * Tells from the purge limit of a cluster's history whether it holds for plain keys. A limit that holds only for atomic keys is rounded up until

@@ -1,4 +1,6 @@
-package io.quorate.node;
+package io.quorate.node.internal.message;
+
+import io.quorate.node.HashTree;
 
 /**
  * Many ranges of tokens that a repair asks a peer about in one {@link PeerCall}: for their digests, or for the records that the caller lacks.

@@ -1,4 +1,6 @@
-package io.quorate.node;
+package io.quorate.node.internal;
+
+import io.quorate.node.StorageNode;
 
 /**
  * Is told of each answer of a {@link StorageNode}, for metrics.

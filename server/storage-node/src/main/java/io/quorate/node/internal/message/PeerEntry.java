@@ -1,4 +1,4 @@
-package io.quorate.node;
+package io.quorate.node.internal.message;
 
 /**
  * One record, as it travels between replicas or from a backup. Owns its arrays, which must not change.

@@ -1,6 +1,9 @@
-package io.quorate.node;
+package io.quorate.node.internal;
 
+import io.quorate.node.Reserve;
+import io.quorate.node.StorageNode;
 import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.internal.AtomicNames;
@@ -55,25 +58,25 @@ public record ClockResetStep(Kind kind, long number, long nowMs, List<PeerEntry>
             final String fingerprint,
             final Consumer<RecordImport.@Nullable Refusal> callback) {
         final RecordImport.Refusal ofRing = new RecordImport(node).check(epoch, fingerprint);
-        final RecordImport.Refusal refusal = ofRing == null ? checkTime(node.wallMs()) : ofRing;
+        final RecordImport.Refusal refusal = ofRing == null ? checkTime(NodeParts.of(node).wallMs()) : ofRing;
         if (refusal != null) {
             callback.accept(refusal);
         } else if (kind == Kind.JOIN || kind == Kind.COMMIT) {
-            callback.accept(changeHistory(node.history()));
+            callback.accept(changeHistory(NodeParts.of(node).history()));
         } else if (kind == Kind.REDATE
                 && (node.ringState().nodes().size() == 1
                         || node.config().placement().replicationFactor() == 1)) {
             // No other replica has the record meanwhile, so it must change in one write.
-            StoreTally.run(redated(), node.store()::redate, tally -> {
+            StoreTally.run(redated(), NodeParts.of(node).store()::redate, tally -> {
                 if (tally.refusedCount() == 0) {
-                    changeRecords(node.store(), callback);
+                    changeRecords(NodeParts.of(node).store(), callback);
                 } else {
                     callback.accept(REFUSED);
                 }
             });
         } else {
             // A page in flight may hold an older version from the future, which must still meet the newest.
-            node.store().pulls().pages().afterCurrent(() -> changeRecords(node.store(), callback));
+            NodeParts.of(node).store().pulls().pages().afterCurrent(() -> changeRecords(NodeParts.of(node).store(), callback));
         }
     }
 

@@ -1,5 +1,6 @@
-package io.quorate.node;
+package io.quorate.node.internal.message;
 
+import io.quorate.node.HashTree;
 import java.util.HexFormat;
 
 /**

@@ -1,5 +1,7 @@
-package io.quorate.node;
+package io.quorate.node.internal;
 
+import io.quorate.node.StorageNode;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.PageReader;
 import io.quorate.node.internal.store.PurgeSteps;
@@ -40,7 +42,7 @@ public final class InProcessSweep {
      * @param node a node that is about to start
      */
     public void admit(final StorageNode node) {
-        node.store().ballots().set(floor);
+        NodeParts.of(node).store().ballots().set(floor);
     }
 
     /**
@@ -61,10 +63,10 @@ public final class InProcessSweep {
         }
         // A node may have been starting while the floor rose.
         final boolean mayPurge =
-                areAll && nodes.stream().allMatch(node -> node.store().ballots().get() == floor);
+                areAll && nodes.stream().allMatch(node -> NodeParts.of(node).store().ballots().get() == floor);
         final StorageNode node = nodes.get(position);
-        final PageReader.Page page = node.store().mayHaveAtomicKeys()
-                ? new PageReader(node.store())
+        final PageReader.Page page = NodeParts.of(node).store().mayHaveAtomicKeys()
+                ? new PageReader(NodeParts.of(node).store())
                         .readSome(
                                 new Range(from, Range.ALL.end()),
                                 PAGE_KEYS,
@@ -76,11 +78,11 @@ public final class InProcessSweep {
         for (final PeerEntry entry : page.entries()) {
             if (!entry.tombstone()) {
                 expire(node, entry);
-            } else if (node.wallMs() - HybridLogicalClock.wallMsOf(entry.timestamp()) > GRACE_MS
+            } else if (NodeParts.of(node).wallMs() - HybridLogicalClock.wallMsOf(entry.timestamp()) > GRACE_MS
                     && isDead(entry, nodes)) {
                 nextFloor = Math.max(nextFloor, entry.timestamp());
                 if (mayPurge && entry.timestamp() <= floor && !hasYoungPromise(entry, nodes)) {
-                    node.store().dropAll(List.of(entry), tally -> {});
+                    NodeParts.of(node).store().dropAll(List.of(entry), tally -> {});
                 }
             }
         }
@@ -88,7 +90,7 @@ public final class InProcessSweep {
     }
 
     private static void expire(final StorageNode node, final PeerEntry state) {
-        if (AtomicStates.expiresAtMs(state.value()) <= node.wallMs()) {
+        if (AtomicStates.expiresAtMs(state.value()) <= NodeParts.of(node).wallMs()) {
             final Version after = AtomicStates.afterExpiry(new Version(state.timestamp(), state.writerId()));
             put(node, new PeerEntry(state.key(), true, after.timestamp(), after.writerId(), new byte[0]));
         }
@@ -100,7 +102,7 @@ public final class InProcessSweep {
                 new PeerEntry(AtomicNames.stateOf(AtomicNames.keyOf(entry.key())), true, 0, 0, entry.value());
         for (final StorageNode node : nodes) {
             final List<PeerEntry> held = new ArrayList<>(1);
-            node.store().lookUp(List.of(state), held);
+            NodeParts.of(node).store().lookUp(List.of(state), held);
             if (!held.isEmpty() && !held.get(0).tombstone()) {
                 if (AtomicNames.isState(entry.key())) {
                     put(node, entry);
@@ -114,12 +116,12 @@ public final class InProcessSweep {
     /** Such a round may have read the old value at a node that was behind, and must still meet the tombstone. */
     private boolean hasYoungPromise(final PeerEntry entry, final List<StorageNode> nodes) {
         final List<PeerEntry> promises = new ArrayList<>();
-        nodes.forEach(node -> new PurgeSteps(node.store()).addYoungPromise(entry, floor, promises));
+        nodes.forEach(node -> new PurgeSteps(NodeParts.of(node).store()).addYoungPromise(entry, floor, promises));
         return !promises.isEmpty();
     }
 
     /** Does not wait: the next pass repeats a write that has failed. */
     private static void put(final StorageNode node, final PeerEntry entry) {
-        StoreTally.run(List.of(entry), node.store()::put, tally -> {});
+        StoreTally.run(List.of(entry), NodeParts.of(node).store()::put, tally -> {});
     }
 }

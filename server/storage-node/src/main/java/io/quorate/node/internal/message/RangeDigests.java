@@ -1,4 +1,6 @@
-package io.quorate.node;
+package io.quorate.node.internal.message;
+
+import io.quorate.node.HashTree;
 
 /**
  * Digests of a store's keys and versions in the parts of a range. A peer compares them with its own.

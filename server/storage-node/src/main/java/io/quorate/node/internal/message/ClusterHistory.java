@@ -1,6 +1,5 @@
-package io.quorate.node;
+package io.quorate.node.internal.message;
 
-import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.ring.RingConfig;
 import java.util.Objects;
 import java.util.UUID;

@@ -1,4 +1,4 @@
-package io.quorate.node;
+package io.quorate.node.internal.message;
 
 import java.util.List;
 
