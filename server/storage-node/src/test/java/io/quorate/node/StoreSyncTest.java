@@ -116,6 +116,7 @@ class StoreSyncTest extends SyncedNodes {
 
         assertTrue(roster(0).number() != before, "the number has not changed");
         assertEquals(ReplicaListener.CODE_STALE_ROSTER, codeOf(0, request.roster(before)));
+        assertTrue(new Caller(node(0)).call(request.roster(0)).detail.startsWith("upgrade the client"));
     }
 
     @Test

@@ -51,19 +51,6 @@ class OptionalConnectionsTest {
     }
 
     @Test
-    void shouldEvictASecondaryConnectionWhenItsClientTellsNoRole() throws IOException {
-        try (RealNode node = new RealNode(options -> options.maxConnections(1));
-                Caller older = new Caller(node.address(), options -> options.eventLoopThreads(1)).dial();
-                Caller needed = new Caller(node.address())) {
-            older.ask(new RequestCopy());
-
-            needed.dial().ask(Caller.read("key"));
-
-            assertTrue(older.awaitDisconnected().endsWith("no room for optional connections"));
-        }
-    }
-
-    @Test
     void shouldDialNoSecondaryConnectionWhenTheNodeTellsOfNoRoom() throws IOException {
         final Transport transport = DirectTransport.create(SeveralLoopsTest.options(2));
         try (ServerSocket port = RawPeer.listen();

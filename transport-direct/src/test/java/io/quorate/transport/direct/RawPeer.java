@@ -73,7 +73,7 @@ final class RawPeer implements AutoCloseable {
         final RawPeer client = connect(node);
         client.write(Preface.PLAIN.bytes());
         assertEquals(Preface.PLAIN, client.readPreface());
-        client.write(new Hello(0, 4 << 20, "").packet());
+        client.write(new Hello(0, 4 << 20, "", 10).packet());
         client.await(Packets.WELCOME);
         return client;
     }

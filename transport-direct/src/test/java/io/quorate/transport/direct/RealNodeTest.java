@@ -254,7 +254,7 @@ class RealNodeTest {
                 RawPeer client = RawPeer.connect(node)) {
             client.write(Preface.PLAIN.bytes());
             client.readPreface();
-            client.write(new Hello(1, MIB, "").packet());
+            client.write(new Hello(1, MIB, "", 10).packet());
 
             assertTrue(Goodbye.of(client.await(Packets.GOODBYE)).reason().endsWith("(0x1): upgrade the node"));
             assertFalse(client.next());

@@ -1,5 +1,6 @@
 package io.quorate.cli.internal.operation;
 
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.QuorateClient;
 import io.quorate.cli.support.internal.option.ClockCheck;
 import io.quorate.cli.support.internal.option.ConnectionOptions;
@@ -13,7 +14,6 @@ import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.StoreCondition;
-import io.quorate.server.grpc.internal.calls.NodeCommits;
 import io.quorate.server.grpc.internal.calls.NodeReport;
 import io.quorate.transport.grpc.GrpcTransport;
 import java.util.LinkedHashMap;
@@ -77,7 +77,7 @@ record MemberView(
                         .toList());
     }
 
-    NodeCommits.Build buildOf(final NodeStatus node) {
+    NodeReport.Build buildOf(final NodeStatus node) {
         return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).build();
     }
 
@@ -112,9 +112,18 @@ record MemberView(
         return Objects.requireNonNullElse(conditionOf(node), StoreCondition.SOUND);
     }
 
-    /** Whether a member has a vote, but still refuses or loses writes. */
+    /** Whether a member has a vote, but still refuses or loses writes, or cannot work with nodes of this release. */
     boolean hasFailingVoter() {
-        return hasClockProblem() || !stalled().isEmpty();
+        return hasClockProblem() || !stalled().isEmpty() || !upgradeAdvice().isEmpty();
+    }
+
+    /** By name, for the members that are too old. */
+    Map<String, String> upgradeAdvice() {
+        final Map<String, String> advice = new LinkedHashMap<>();
+        nodes.stream()
+                .filter(node -> buildOf(node).isTooOld())
+                .forEach(node -> advice.put(node.name(), ReleaseNumber.upgradeAdvice(buildOf(node).release())));
+        return advice;
     }
 
     List<String> stalled() {

@@ -1,5 +1,6 @@
 package io.quorate.cli.internal.operation;
 
+import java.util.stream.Collectors;
 import io.quorate.QuorateClient;
 import io.quorate.call.internal.ClientAccess;
 import io.quorate.cli.support.internal.option.ClockCheck;
@@ -57,7 +58,7 @@ import picocli.CommandLine.Spec;
                     + " A full node counts as healthy: see docs/capacity.md. The lines 'clock' show how far each is ahead of this machine (+), or behind it (-).",
             "",
             "Further lines show each node's release, and the commit that it was built from. Both are unknown for a node"
-                    + " that is down, or runs release 3 or an older one. A node inside an application has no commit.",
+                    + " that is down. A node inside an application has no commit. A line 'upgrade' names a node before 0.9.0, which nodes of this release refuse.",
             "",
             "The lines 'repair' show when each node last compared its keys with the other replicas: it has all writes from before then."
                     + " A line 'behind' names a node whose next comparison is overdue.",
@@ -90,7 +91,7 @@ public final class RingCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             converter = Durations.class,
             description =
-                    "Wait up to this long for all members to be up, have a vote, not be stalled, and refuse no writes because of a clock; exit with 1 if that does not happen.")
+                    "Wait up to this long for all members to be up, have a vote, run 0.9.0 or later, not be stalled, and refuse no writes because of a clock; exit with 1 if that does not happen.")
     private @Nullable Duration waitHealthy;
 
     @Option(names = "--json", description = "Print the same as one line of JSON.")
@@ -150,6 +151,11 @@ public final class RingCommand implements Callable<Integer> {
     }
 
     private static String whyUnhealthy(final boolean haveAllVotes, final MemberView members) {
+        if (!members.upgradeAdvice().isEmpty()) {
+            return members.upgradeAdvice().entrySet().stream()
+                    .map(advice -> advice.getKey() + " " + advice.getValue())
+                    .collect(Collectors.joining("; "));
+        }
         if (!haveAllVotes) {
             return "not all members are up and have a vote, or the ring has a problem";
         }
@@ -248,8 +254,9 @@ public final class RingCommand implements Callable<Integer> {
         for (final NodeStatus node : members.nodes()) {
             out.println("commit   " + node.name() + "  "
                     + BuildCommit.abbreviated(members.buildOf(node).commit()));
-        }
-    }
+}
+members.upgradeAdvice().forEach((name, advice) -> out.println("upgrade  " + name + "  " + advice));
+}
 
     private static void placement(final PrintWriter out, final Explanation explanation) {
         final HexFormat hex = HexFormat.of();

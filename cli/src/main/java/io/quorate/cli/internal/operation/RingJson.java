@@ -15,7 +15,7 @@ import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RepairAge;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.StoreCondition;
-import io.quorate.server.grpc.internal.calls.NodeCommits.Build;
+import io.quorate.server.grpc.internal.calls.NodeReport.Build;
 import io.quorate.server.grpc.internal.calls.NodeReport.Limits;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,6 @@ import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.StoreCondition;
-import io.quorate.server.grpc.internal.calls.NodeCommits;
 import io.quorate.server.grpc.internal.calls.NodeReport;
 import io.quorate.server.grpc.internal.calls.NodeReport.Limits;
 import java.util.List;
@@ -34,7 +33,7 @@ final class StopCheckTest {
     }
 
     private static NodeReport report(final StoreCondition condition, final Limits limits) {
-        return new NodeReport(new NodeCommits.Build(null, 8), 0, Long.MAX_VALUE, condition, null, limits, false);
+        return new NodeReport(new NodeReport.Build(null, 9, false), 0, Long.MAX_VALUE, condition, null, limits, false);
     }
 
     private static StopVerdict verdict(

@@ -25,7 +25,7 @@ final class Conversations {
         out.write(random.nextInt());
         for (int i = 0; i < PACKETS; i++) {
             switch (random.nextInt(6)) {
-                case 0 -> out.writeBytes(new Hello(0, random.nextInt(), "t".repeat(random.nextInt(40))).packet());
+                case 0 -> out.writeBytes(new Hello(0, random.nextInt(), "t".repeat(random.nextInt(40)), 10).packet());
                 case 1 -> out.writeBytes(new Welcome(0, random.nextInt(), random.nextInt()).packet());
                 case 2 -> out.writeBytes(new Goodbye("bye".repeat(random.nextInt(9))).packet());
                 case 3 -> {

@@ -25,7 +25,7 @@ import io.quorate.server.grpc.internal.server.MessageMemory;
 import io.quorate.server.grpc.internal.server.NodeStream;
 import io.quorate.server.grpc.internal.server.ReplicaMethods;
 import io.quorate.server.grpc.internal.server.RestoreService;
-import io.quorate.server.grpc.internal.server.RosterlessClients;
+
 import io.quorate.server.grpc.internal.server.ScanService;
 import io.quorate.server.grpc.internal.server.StreamsPerConnection;
 import io.quorate.server.grpc.internal.server.gate.ConnectionGate;
@@ -147,7 +147,7 @@ public final class GrpcNodeServer implements AutoCloseable {
      * @throws IllegalStateException if the application's gRPC or protobuf is too old
      */
     public static GrpcNodeServer start(final StorageNode node, final GrpcNodeServerOptions options) throws IOException {
-        return start(node, new RosterlessClients(node::handle, node::ringState), options);
+        return start(node, node::handle, options);
     }
 
     /** With a handler between gRPC and the node. */

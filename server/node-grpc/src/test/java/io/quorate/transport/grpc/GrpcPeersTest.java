@@ -1,5 +1,26 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.proto.kvstore.RingStateResponse;
+import io.quorate.proto.kvstore.RingStateRequest;
+import io.quorate.proto.kvstore.KVStoreGrpc;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.peer.PeerRequest;
+import io.quorate.server.grpc.internal.calls.NodeReport;
+import io.quorate.server.grpc.internal.server.StoreMessages;
+import io.quorate.proto.v1.ScanResponse;
+import io.quorate.proto.v1.ScanRequest;
+import io.quorate.proto.v1.ReplicaGrpc;
+import io.quorate.ring.Roster;
+import java.util.Objects;
+import java.util.Map;
+import java.net.InetSocketAddress;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import io.grpc.StatusRuntimeException;
+import io.grpc.Server;
+import io.grpc.Channel;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -75,6 +96,124 @@ class GrpcPeersTest {
             peers.close();
             server.close();
             node.close();
+        }
+    }
+
+    /** A node as a release up to 0.9.0 shows it: only its ring state tells the release. */
+    private static final class Untelling implements AutoCloseable {
+        private final GrpcTransport transport = GrpcTransport.create();
+        
+        private final Server server;
+        private volatile int release = 8;
+
+        Untelling(final Member real) throws IOException {
+            final Channel channel = channelTo(transport, real.server.port());
+            server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+                    .addService(new ReplicaGrpc.ReplicaImplBase() {
+                        @Override
+                        public void scan(final ScanRequest request, final StreamObserver<ScanResponse> observer) {
+                            final ScanResponse.Builder answer = ReplicaGrpc.newBlockingStub(channel).scan(request).toBuilder();
+                            answer.getPeerBuilder().clearRelease();
+                            observer.onNext(answer.build());
+                            observer.onCompleted();
+                        }
+                    })
+                    .addService(new KVStoreGrpc.KVStoreImplBase() {
+                        @Override
+                        public void getRingState(final RingStateRequest request, final StreamObserver<RingStateResponse> observer) {
+                            
+                            observer.onNext(KVStoreGrpc.newBlockingStub(channel).getRingState(request).toBuilder().setRelease(release).build());
+                            observer.onCompleted();
+                        }
+                    })
+                    .build()
+                    .start();
+        }
+
+        String address() {
+            return "127.0.0.1:" + server.getPort();
+        }
+
+        @Override
+        public void close() {
+            server.shutdownNow();
+            transport.close();
+        }
+    }
+
+    private static Channel channelTo(final GrpcTransport transport, final int port) {
+        return Channels.of(transport).open(NodeDescriptor.of("127.0.0.1:" + port), true, () -> {});
+    }
+
+    private static Roster rosterOf(final Member member) {
+        return Objects.requireNonNull(member.node.ringState().roster());
+    }
+
+    private static ScanRequest.Builder fenceWithoutRelease(final String member) {
+        return StoreMessages.of(new PeerRequest.Fence().toCall(new StoreRecord(member, 7, 7, 2, 1, 1), ClusterHistory.UNKNOWN)).toBuilder().clearRelease();
+    }
+
+    private static String refusalOf(final Channel channel, final ScanRequest.Builder call) {
+        return String.valueOf(assertThrows(StatusRuntimeException.class, () -> ReplicaGrpc.newBlockingStub(channel).scan(call.build())).getStatus().getDescription());
+    }
+
+    @Test
+    void shouldGetNoVoteFromAPeerUntilItIsUpgradedWhenItRunsAReleaseBeforeTheLast() throws Exception {
+try (Member b = new Member(B, A, NOBODY, 0);
+                Untelling old = new Untelling(b)) {
+            Poll.until("the peer votes", () -> b.node.standing() == Standing.VOTES);
+            try (Member a = new Member(A, B, old.address(), SyncOptions.NEVER);
+                    GrpcTransport transport = GrpcTransport.create()) {
+                Poll.until("the node tells why it waits", () -> rosterOf(a).progress().contains(B.name() + " (runs release 8: upgrade it to 0.9.0 first)"));
+                assertEquals(1, rosterOf(a).stores().size());
+                assertTrue(isTooOld(transport, old));
+
+                old.release = 9;
+
+                Poll.until("the node votes", () -> a.node.standing() == Standing.VOTES);
+                assertFalse(isTooOld(transport, old));
+            }
+        }
+    }
+
+    private static boolean isTooOld(final GrpcTransport transport, final Untelling node) throws InterruptedException {
+        final Map<String, NodeReport> reports = NodeReport.ask(transport, List.of(B.withAddress(node.address())), Duration.ofNanos(Wire.PATIENCE_NS));
+        return Objects.requireNonNull(reports.get(B.name())).build().isTooOld();
+    }
+
+    @Test
+    void shouldLearnNothingFromACallerUntilItIsUpgradedWhenItRunsAReleaseBeforeTheLast() throws IOException {
+        try (Member b = new Member(B, A, NOBODY, SyncOptions.NEVER);
+                Untelling old = new Untelling(b);
+                Member a = new Member(A, B, old.address(), 0);
+                GrpcTransport transport = GrpcTransport.create()) {
+            Poll.until("the node votes", () -> a.node.standing() == Standing.VOTES);
+            a.sync.close();
+            final Channel channel = channelTo(transport, a.server.port());
+            final Roster before = rosterOf(a);
+
+            assertEquals(B.name() + " runs release 8: upgrade it to 0.9.0 first", refusalOf(channel, fenceWithoutRelease(B.name())));
+            assertEquals(B.name() + " runs a release before 5: upgrade it to 0.9.0 first", refusalOf(channel, fenceWithoutRelease(B.name()).clearHistory()));
+            assertEquals(before, rosterOf(a));
+
+            old.release = 9;
+            final ScanRequest fence = fenceWithoutRelease(B.name()).build();
+            assertTrue(ReplicaGrpc.newBlockingStub(channel).scan(fence).getPeer().getKnowsAsker());
+
+            old.release = 8;
+            assertTrue(ReplicaGrpc.newBlockingStub(channel).scan(fence).hasPeer(), "one verdict for each connection");
+            assertTrue(refusalOf(channelTo(transport, a.server.port()), fence.toBuilder()).contains("runs release 8"));
+        }
+    }
+
+    @Test
+    void shouldServeOnlyACallerThatItDoesNotListWhenNoCallerCanBeAsked() throws IOException {
+        try (Member a = new Member(A, B, NOBODY, 0);
+                GrpcTransport transport = GrpcTransport.create()) {
+            final Channel channel = channelTo(transport, a.server.port());
+
+            assertTrue(refusalOf(channel, fenceWithoutRelease(B.name())).contains("cannot be asked for its release"));
+            assertTrue(ReplicaGrpc.newBlockingStub(channel).scan(fenceWithoutRelease("new.example:1").build()).hasPeer());
         }
     }
 

@@ -39,6 +39,7 @@ public final class StoreSync {
     private final PeerRequestHandler handler;
     private final SyncMachine machine;
     private final StoreHistory history;
+    private final PeerNetwork network;
 
     /**
      * Attaches to a node whose members are fixed. It serves nothing from now on until it may.
@@ -67,7 +68,8 @@ public final class StoreSync {
             final SyncOptions options,
             final Env env,
             final @Nullable HistorySource source) {
-        final NodeConfig config = node.config();
+        this.network = network;
+final NodeConfig config = node.config();
         final NodeParts parts = NodeParts.of(node);
 final LocalStore store = parts.store();
 final NodeRing ring = parts.ring();
@@ -143,7 +145,11 @@ final NodeRing ring = parts.ring();
         machine.close();
     }
 
-    PeerAnswer answer(final PeerCall call) {
+    public PeerNetwork network() {
+ return network;
+}
+
+PeerAnswer answer(final PeerCall call) {
         return handler.answer(call);
     }
 

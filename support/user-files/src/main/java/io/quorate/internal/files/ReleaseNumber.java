@@ -9,20 +9,18 @@ public final class ReleaseNumber {
     /** What a node reports that does not tell its release. */
     public static final int UNKNOWN = 0;
 
-    /** The only release whose nodes tell their commit, but not their number. */
-    private static final int FOURTH = 4;
-
-    private static final String COMMIT_OF_FOURTH = "d53313d4c5fd7bffab580110115e1d34d7937319";
+    /** The oldest release whose nodes may be in one cluster with those of this code. */
+    public static final int OLDEST_PEER = 9;
 
     private ReleaseNumber() {}
 
     /**
-     * {@return the release that a node runs, or {@link #UNKNOWN}}
+     * {@return what to say of a node below {@link #OLDEST_PEER}, after its name}
      *
-     * @param number what it reports as its release
-     * @param commit what it reports as its commit
+     * @param release what it reports
      */
-    public static int ofNode(final int number, final String commit) {
-        return number == UNKNOWN && commit.equals(COMMIT_OF_FOURTH) ? FOURTH : Math.max(UNKNOWN, number);
+    public static String upgradeAdvice(final int release) {
+        return "runs " + (release == UNKNOWN ? "a release before 5" : "release " + release) + ": upgrade it to 0."
+                + OLDEST_PEER + ".0 first";
     }
 }

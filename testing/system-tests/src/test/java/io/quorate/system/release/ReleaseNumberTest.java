@@ -22,19 +22,6 @@ class ReleaseNumberTest {
     }
 
     @Test
-    void shouldKnowReleaseFourWhenANodeTellsOnlyItsCommit() throws IOException {
-        final String commit = Files.readAllLines(Project.file("config/releases")).stream()
-                .filter(line -> line.startsWith(releases.get(3).name()))
-                .findFirst()
-                .orElseThrow()
-                .split(" ", -1)[1];
-
-        assertEquals(4, ReleaseNumber.ofNode(0, commit));
-        assertEquals(ReleaseNumber.UNKNOWN, ReleaseNumber.ofNode(0, "0".repeat(commit.length())));
-        assertEquals(6, ReleaseNumber.ofNode(6, ""));
-    }
-
-    @Test
     void shouldNameACommitOnlyInTheTableWhenAPageSpeaksOfARelease() throws IOException {
         final String upgrading = Files.readString(Project.file("docs/upgrading.md"));
         for (int i = 0; i < releases.size(); i++) {

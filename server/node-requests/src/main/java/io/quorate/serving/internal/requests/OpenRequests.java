@@ -40,7 +40,7 @@ public final class OpenRequests {
     public interface Protocol {
 
         /** Takes an answer, which is valid during the call. Its client waits until the deadline at most. */
-        void reply(long callId, byte kind, NodeReply reply, long deadlineNs);
+        void reply(long callId, NodeReply reply, long deadlineNs);
 
         void failure(long callId, int fate, int code, @Nullable String detail);
 
@@ -272,7 +272,7 @@ public final class OpenRequests {
                 protocol.failure(answer.callId, answer.fate, answer.code, answer.detail);
             } else {
                 share.spendOnFrame(reply.valueLength());
-                protocol.reply(answer.callId, answer.kind, reply, answer.deadlineNs);
+                protocol.reply(answer.callId, reply, answer.deadlineNs);
             }
         } catch (final Throwable e) {
             protocol.onFault(e);

@@ -177,7 +177,7 @@ class OpenRequestsTest implements OpenRequests.Protocol, ReplyPacker.Receiver {
     }
 
     @Override
-    public void reply(final long callId, final byte kind, final NodeReply reply, final long deadlineNs) {
+    public void reply(final long callId, final NodeReply reply, final long deadlineNs) {
         packer.reply(callId, reply);
     }
 

@@ -21,7 +21,7 @@ public final class ServedRing {
 
     public final RingState state;
     public final long epoch;
-    /** The state without the cluster's facts, which older clients cannot read. */
+    /** The state without the cluster's facts, for requests that do not ask for them. */
     private final ByteBuffer encoded;
 
     private final ByteBuffer encodedWithCluster;
@@ -62,7 +62,7 @@ public final class ServedRing {
                 && (!isMember || roster.completeEpoch() < epoch);
     }
 
-    /** The state with only the parts that a request's flags ask for, since older clients refuse others. */
+    /** The state with only the parts that a request's flags ask for, since a client refuses parts that it does not know. */
     public ByteBuffer encodedFor(final int flags, final Supplier<NodeSpace> space, final long features) {
         final boolean wantsCluster = (flags & ReplicaRequest.FLAG_WANT_CLUSTER) != 0;
         final boolean wantsSpace = (flags & ReplicaRequest.FLAG_WANT_SPACE) != 0;
@@ -95,7 +95,7 @@ public final class ServedRing {
             reply.fail(
                     ReplicaListener.STALE_EPOCH,
                     ReplicaListener.CODE_STALE_ROSTER,
-                    "a store has been replaced since the sender asked for the ring");
+                    request.roster() == 0 ? "upgrade the client: its request has an epoch, but no roster number" : "a store has been replaced since the sender asked for the ring");
             return false;
         }
         if (!votes() && (standing != Standing.JOINING || !isStore)) {

@@ -1,5 +1,6 @@
 package io.quorate.transport.direct.internal.dial;
 
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.internal.net.FirstAnswer;
 import io.quorate.internal.net.Hosts;
 import io.quorate.internal.net.PeerText;
@@ -130,7 +131,7 @@ public final class Dialer implements AutoCloseable {
     private Welcome exchangeHello(final Wire wire, final PacketReader packets, final SocketWait wait)
             throws IOException {
         try {
-            writeAll(wire, new Hello(0, maxFrameBytes, credentials == null ? "" : credentials.token()).packet(), wait);
+            writeAll(wire, new Hello(0, maxFrameBytes, credentials == null ? "" : credentials.token(), ReleaseNumber.CURRENT).packet(), wait);
         } catch (final IOException e) {
             // With TLS 1.3, a node refuses a certificate after the handshake. Its alert tells more than the reset does.
             wire.read(packets);

@@ -14,7 +14,7 @@ import io.quorate.transport.grpc.internal.client.channel.Causes;
 import io.quorate.transport.grpc.internal.client.message.PeerKind;
 import io.quorate.transport.grpc.internal.netty.TransportThreads;
 import io.quorate.transport.grpc.internal.wire.Failure;
-import io.quorate.transport.grpc.internal.wire.RingFlags;
+
 import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import io.quorate.transport.internal.FaultLog;
 import io.quorate.transport.internal.frame.FrameFormat;
@@ -127,9 +127,8 @@ final class StreamSession extends ClientCall.Listener<InputStream> implements Se
 
     /** Asks the node to open the stream. */
     void open() {
-        final Metadata headers = new Metadata();
+        final Metadata headers = StreamMethod.headersOfClient();
         headers.put(StreamMethod.MAX_FRAME_BYTES, Integer.toString(maxReplyBytes));
-        RingFlags.announce(headers);
         call.start(this, headers);
         call.request(2 * FRAMES_ASKED_FOR);
     }

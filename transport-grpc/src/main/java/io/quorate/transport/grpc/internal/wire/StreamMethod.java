@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc.internal.wire;
 
+import io.quorate.internal.files.ReleaseNumber;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import java.io.InputStream;
@@ -11,6 +12,14 @@ public final class StreamMethod {
     /** Request header: the largest frame that the client accepts, in bytes. */
     public static final Metadata.Key<String> MAX_FRAME_BYTES =
             Metadata.Key.of("quorate-max-frame-bytes", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** Request header: the parts of an encoded ring state that the client reads, as bits. A node of 0.9.0 sends no others on the stream. */
+    public static final Metadata.Key<String> RING_FLAGS =
+            Metadata.Key.of("quorate-ring-flags", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** Request header: the number of the client's release. */
+    public static final Metadata.Key<String> RELEASE =
+            Metadata.Key.of("quorate-release", Metadata.ASCII_STRING_MARSHALLER);
 
     /** Response header: how many requests the node accepts at a time; it refuses more. */
     public static final Metadata.Key<String> MAX_OPERATIONS =
@@ -24,5 +33,15 @@ public final class StreamMethod {
                     .setResponseMarshaller(FrameStream.MARSHALLER)
                     .build();
 
+    private static final int ALL_RING_FLAGS = 0xff;
+
     private StreamMethod() {}
+
+    /** The headers with which a client introduces itself. */
+    public static Metadata headersOfClient() {
+        final Metadata headers = new Metadata();
+        headers.put(RING_FLAGS, Integer.toString(ALL_RING_FLAGS));
+        headers.put(RELEASE, Integer.toString(ReleaseNumber.CURRENT));
+        return headers;
+    }
 }

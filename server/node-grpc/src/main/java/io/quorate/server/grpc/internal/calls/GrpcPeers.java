@@ -1,5 +1,7 @@
 package io.quorate.server.grpc.internal.calls;
 
+import java.util.function.Consumer;
+import io.quorate.internal.files.ReleaseNumber;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -42,6 +44,7 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
     private final GrpcTransport transport;
     private final ScheduledExecutorService thread;
     private final Map<String, NodeDescriptor> members = new TreeMap<>();
+    private final PeerReleases releases = new PeerReleases(TIMEOUT_NS);
     /** Connections by member, used on the thread alone. */
     private final Map<String, ManagedChannel> channels = new TreeMap<>();
 
@@ -107,17 +110,8 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
 
     /** A connection from earlier may have ended unseen, by its age or a restart. The call then gets a new one: all calls are idempotent. */
     private void start(final String member, final PeerCall call, final Callback callback, final boolean mayBeStale) {
-        final NodeDescriptor node = members.get(member);
-        if (node == null) {
-            callback.onFailure("is not in the ring");
-            return;
-        }
-        final ManagedChannel channel;
-        try {
-            channel = channels.computeIfAbsent(
-                    member, name -> Channels.of(transport).open(node, true, () -> {}));
-        } catch (final RuntimeException | LinkageError e) {
-            callback.onFailure("cannot be dialled: " + Causes.ofThrown(e));
+        final ManagedChannel channel = channelTo(member, callback::onFailure);
+        if (channel == null) {
             return;
         }
         final boolean readsKeys = call.limitCount() > 0
@@ -128,6 +122,66 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         ReplicaGrpc.newStub(channel)
                 .withDeadlineAfter(readsKeys ? PAGE_TIMEOUT_NS : TIMEOUT_NS, TimeUnit.NANOSECONDS)
                 .scan(StoreMessages.of(call), new Answer(member, channel, callback, mayBeStale ? call : null));
+    }
+
+    /** Returns null after it has told why there is none. */
+    private @Nullable ManagedChannel channelTo(final String member, final Consumer<String> onFailure) {
+        final NodeDescriptor node = members.get(member);
+        if (node == null) {
+            onFailure.accept("is not in the ring");
+            return null;
+        }
+        try {
+            return channels.computeIfAbsent(member, name -> Channels.of(transport).open(node, true, () -> {}));
+        } catch (final RuntimeException | LinkageError e) {
+            onFailure.accept("cannot be dialled: " + Causes.ofThrown(e));
+            return null;
+        }
+    }
+
+    @Override
+    public void checkRelease(final String caller, final Object connection, final Consumer<@Nullable String> then) {
+        final PeerReleases.Peer peer = new PeerReleases.Peer(caller, connection, true);
+        if (releases.isAccepted(peer)) {
+            then.accept(null);
+            return;
+        }
+        after(0, () -> {
+            if (members.containsKey(caller)) {
+                askCaller(peer, then);
+} else {
+// With --peers, a new member pulls before this node lists it. A node dials no address that a caller names.
+                then.accept(null);
+            }
+        });
+    }
+
+    private void askCaller(final PeerReleases.Peer peer, final Consumer<@Nullable String> then) {
+        final boolean mayBeStale = channels.containsKey(peer.member());
+        final ManagedChannel channel = channelTo(peer.member(), then::accept);
+        if (channel != null) {
+            askRelease(peer, channel, mayBeStale, then);
+        }
+    }
+
+    /** {@code then} runs on the thread, with null if the peer is accepted. */
+    private void askRelease(
+            final PeerReleases.Peer peer,
+            final ManagedChannel channel,
+            final boolean mayBeStale,
+            final Consumer<@Nullable String> then) {
+        releases.ask(
+                peer,
+                channel,
+                verdict -> after(0, () -> then.accept(verdict)),
+                status -> after(0, () -> {
+                    drop(peer.member(), channel);
+                    if (mayBeStale && status.getCode() == Status.Code.UNAVAILABLE) {
+                        askCaller(peer, then);
+                    } else {
+                        then.accept("cannot be asked for its release: " + Causes.ofHandshake(status));
+                    }
+                }));
     }
 
     /** Drops a connection, so that the next call makes a new one. */
@@ -188,18 +242,41 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
 
         @Override
         public void onCompleted() {
-            final ScanResponse taken = response;
+            final ScanResponse taken = response == null ? ScanResponse.getDefaultInstance() : response;
             after(0, () -> {
-                final PeerAnswer answer;
-                try {
-                    answer = StoreMessages.of(taken == null ? ScanResponse.getDefaultInstance() : taken);
-                } catch (final IllegalArgumentException | OutOfMemoryError e) {
-                    drop(member, channel);
-                    callback.onFailure(String.valueOf(e.getMessage()));
-                    return;
+                if (!taken.hasPeer() || taken.getPeer().getRelease() >= ReleaseNumber.OLDEST_PEER) {
+                    deliver(taken);
+                } else {
+                    checkAndDeliver(taken);
                 }
-                callback.onAnswer(answer);
             });
+        }
+
+        private void checkAndDeliver(final ScanResponse taken) {
+            final PeerReleases.Peer peer = new PeerReleases.Peer(member, channel, false);
+            if (releases.isAccepted(peer)) {
+                deliver(taken);
+                return;
+            }
+            askRelease(peer, channel, false, problem -> {
+                if (problem == null) {
+                    deliver(taken);
+                } else {
+                    callback.onFailure(problem);
+                }
+            });
+        }
+
+        private void deliver(final ScanResponse taken) {
+            final PeerAnswer answer;
+            try {
+                answer = StoreMessages.of(taken);
+            } catch (final IllegalArgumentException | OutOfMemoryError e) {
+                drop(member, channel);
+                callback.onFailure(String.valueOf(e.getMessage()));
+                return;
+            }
+            callback.onAnswer(answer);
         }
     }
 }

@@ -30,13 +30,13 @@ import org.jspecify.annotations.Nullable;
  * @param build what it runs
  * @param floorLeadMs for how long it refuses all atomic writes, because its clock was set back; usually 0
  * @param maxBehindMs how far a write's version may be behind its clock; {@link Long#MAX_VALUE} if it does not tell
- * @param condition whether its store is stalled or damaged; null if it does not tell, as before 0.9.0
- * @param repairAge how long ago it was last known to have every write; null if it does not tell, as before 0.9.0
+ * @param condition whether its store is stalled or damaged; null if it does not tell
+ * @param repairAge how long ago it was last known to have every write; null if it does not tell
  * @param limits which writes it takes; null if it does not tell, as up to 0.9.0
  * @param isRestoring whether it refuses clients until a restore has ended
  */
 public record NodeReport(
-        NodeCommits.Build build,
+        Build build,
         long floorLeadMs,
         long maxBehindMs,
         @Nullable StoreCondition condition,
@@ -46,7 +46,16 @@ public record NodeReport(
 
     /** Of a node that does not answer. */
     public static final NodeReport UNKNOWN =
-            new NodeReport(NodeCommits.Build.UNKNOWN, 0, Long.MAX_VALUE, null, null, null, false);
+            new NodeReport(new Build(null, ReleaseNumber.UNKNOWN, false), 0, Long.MAX_VALUE, null, null, null, false);
+
+    /**
+     * What a node runs.
+     *
+     * @param commit the full hash; null if the node names none
+     * @param release the release's number; 0 if it is unknown
+     * @param isTooOld whether it is a Quorate node that those of this release refuse
+     */
+    public record Build(@Nullable String commit, int release, boolean isTooOld) {}
 
     /**
      * Which writes a node takes.
@@ -95,9 +104,7 @@ public record NodeReport(
             final String commit = told.getCommit();
             // A peer's text ends up on a terminal.
             return new NodeReport(
-                    new NodeCommits.Build(
-                            BuildCommit.isHash(commit) ? commit : null,
-                            ReleaseNumber.ofNode(told.getRelease(), commit)),
+                    new Build(BuildCommit.isHash(commit) ? commit : null, told.getRelease(), told.hasRing() && told.getRelease() < ReleaseNumber.OLDEST_PEER),
                     told.getFloorLeadMs(),
                     told.getMaxBehindMs() == 0 ? Long.MAX_VALUE : told.getMaxBehindMs(),
                     ConditionMessages.in(told),

@@ -16,7 +16,6 @@ final class ConnectionRole {
     private final ConnectionCounts counts;
     private final ConnectionCounts.Place place;
     private final ConnectionCounts.Eviction eviction;
-    private boolean isKnown;
     private boolean asksForRoom;
     private boolean isRoomTold;
 
@@ -31,7 +30,6 @@ final class ConnectionRole {
 
     /** Takes the client's word. Returns false if the connection is optional and there is no room for it. */
     boolean onTold(final boolean isOptional) {
-        isKnown = true;
         asksForRoom = true;
         if (!isOptional) {
             counts.markNeeded(place);
@@ -39,22 +37,6 @@ final class ConnectionRole {
         }
         counts.markOptional(place, eviction);
         return counts.hasRoom(place, 0);
-    }
-
-    /**
-     * Clients of release 4 tell no role. But only their optional connections begin with a request for the ring that has
-     * no flags. Those stay until their place is needed, since such a client would dial again every second.
-     */
-    void onPacket(final PacketReader packet) {
-        if (isKnown || packet.type() != Packets.FRAME) {
-            return;
-        }
-        isKnown = true;
-        final RequestFrameReader first =
-                new RequestFrameReader().wrap(packet.buffer(), packet.offset(), packet.length());
-        if (first.next() && first.kind() == ReplicaRequest.RING_STATE && first.flags() == 0) {
-            counts.markOptional(place, eviction);
-        }
     }
 
     /** Adds a packet if the room has changed; returns whether it has. */

@@ -174,7 +174,6 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
         } else if (packet.type() == Packets.OPTIONAL) {
             onRole(packet.flag());
         } else if (packet.type() != Packets.PONG) {
-            role.onPacket(packet);
             earned = current.onPacket(packet, fedNs);
         }
         if (!watch.admits(earned)) {

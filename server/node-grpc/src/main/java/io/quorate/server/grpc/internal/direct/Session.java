@@ -124,7 +124,7 @@ final class Session implements OpenRequests.Protocol {
     }
 
     @Override
-    public void reply(final long callId, final byte kind, final NodeReply reply, final long deadlineNs) {
+    public void reply(final long callId, final NodeReply reply, final long deadlineNs) {
         if (ReplyPacker.isLarge(reply)) {
             large.add(callId, reply, deadlineNs);
         } else {

@@ -17,7 +17,7 @@ import io.quorate.serving.internal.requests.Share;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.wire.FrameSizes;
 import io.quorate.transport.grpc.internal.wire.FrameStream;
-import io.quorate.transport.grpc.internal.wire.RingFlags;
+
 import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import io.quorate.transport.internal.FaultLog;
 import io.quorate.transport.internal.frame.FrameFormat;
@@ -49,7 +49,6 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
     private final long maxIdleNs;
     private final ReplyFrames replies;
     private final OpenRequests requests;
-    private final RingFlags ringFlags;
     private final AtomicInteger onConnection;
     private boolean leftConnection;
     private @Nullable Future<?> idleCheck;
@@ -80,8 +79,7 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
                 client,
                 limits,
                 options.maxConcurrentCallsPerConnection());
-        this.ringFlags = RingFlags.of(headers);
-    }
+        }
 
     public static ServerServiceDefinition service(
             final StorageNode storage,
@@ -89,6 +87,14 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
             final GrpcNodeServerOptions options,
             final ClientLimits clients) {
         final ServerCallHandler<InputStream, InputStream> handler = (call, headers) -> {
+            if (!headers.containsKey(StreamMethod.RING_FLAGS)) {
+                // Such a client could not read this node's ring.
+                call.close(
+                        Status.FAILED_PRECONDITION.withDescription(
+                                "upgrade the client: its stream has no header " + StreamMethod.RING_FLAGS.name()),
+                        new Metadata());
+                return new ServerCall.Listener<>() {};
+            }
             final AtomicInteger onConnection = StreamsPerConnection.of(call.getAttributes());
             if (onConnection.incrementAndGet() > StreamsPerConnection.MAX) {
                 onConnection.decrementAndGet();
@@ -215,12 +221,8 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
     // ---- answers
 
     @Override
-    public void reply(final long callId, final byte kind, final NodeReply reply, final long deadlineNs) {
-        if (kind == ReplicaRequest.RING_STATE && !ringFlags.canRead(reply)) {
-            replies.packer().askAgainUnary(callId);
-        } else {
-            replies.reply(callId, reply);
-        }
+    public void reply(final long callId, final NodeReply reply, final long deadlineNs) {
+replies.reply(callId, reply);
     }
 
     @Override

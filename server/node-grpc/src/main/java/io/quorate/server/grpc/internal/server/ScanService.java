@@ -1,5 +1,9 @@
 package io.quorate.server.grpc.internal.server;
 
+import io.quorate.node.internal.StoreSync;
+import java.util.Objects;
+import io.grpc.Grpc;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.internal.NodeParts;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -54,7 +58,39 @@ public final class ScanService implements AutoCloseable {
     }
 
     ServerCallHandler<ScanRequest, ScanResponse> handler() {
-        return ServerCalls.asyncUnaryCall(this::submit);
+        return (call, headers) -> {
+            final Object connection =
+                    Objects.requireNonNullElse(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), call);
+            return ServerCalls.<ScanRequest, ScanResponse>asyncUnaryCall(
+                            (request, observer) -> admit(request, connection, observer))
+                    .startCall(call, headers);
+        };
+    }
+
+    /** The node must learn nothing from a member that is too old, and must not be fenced by it. */
+    private void admit(final ScanRequest request, final Object connection, final StreamObserver<ScanResponse> observer) {
+        final StoreSync sync = NodeParts.of(node).sync();
+        if (sync == null || !request.hasFrom() || request.getRelease() >= ReleaseNumber.OLDEST_PEER) {
+            submit(request, observer);
+        } else if (!request.hasHistory()) {
+            refuse(request, observer, ReleaseNumber.upgradeAdvice(ReleaseNumber.UNKNOWN));
+        } else {
+            sync.network().checkRelease(request.getFrom().getMember(), connection, problem -> {
+                if (problem == null) {
+                    submit(request, observer);
+                } else {
+                    refuse(request, observer, problem);
+                }
+            });
+        }
+    }
+
+    private void refuse(final ScanRequest request, final StreamObserver<ScanResponse> observer, final String problem) {
+        fail(
+                observer,
+                ReplicaListener.REFUSED,
+                ReplicaListener.CODE_UNKNOWN,
+                request.getFrom().getMember() + " " + problem);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.server.grpc.internal.server;
 
+import io.quorate.internal.files.ReleaseNumber;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.node.internal.message.ClusterHistory;
@@ -98,7 +99,8 @@ public final class StoreMessages {
                 .setWantValues(true)
                 .setForget(call.forgets())
                 .setSalvage(call.salvages())
-                .setWriteMark(call.writeMark());
+                .setRelease(ReleaseNumber.CURRENT)
+.setWriteMark(call.writeMark());
         final ClusterHistory history = call.history();
         if (history != null) {
             out.setHistory(of(history));
@@ -192,6 +194,7 @@ public final class StoreMessages {
                 .setAtomicHorizonMs(answer.atomicHorizonMs())
                 .setRememberedMark(answer.rememberedMark())
                 .addAllMembers(answer.members())
+.setRelease(ReleaseNumber.CURRENT)
                 .setHelp(answer.isHelp());
         final ClusterHistory history = answer.history();
         if (history != null) {
@@ -216,7 +219,7 @@ public final class StoreMessages {
 
     public static PeerAnswer of(final ScanResponse response) {
         if (!response.hasPeer()) {
-            throw new IllegalArgumentException("the node is too old to help a store that lacks data");
+            throw new IllegalArgumentException(ReleaseNumber.upgradeAdvice(ReleaseNumber.UNKNOWN));
         }
         final PeerInfo peer = response.getPeer();
         final @Nullable StoreRecord remembered = peer.hasRemembered() ? RosterMessages.of(peer.getRemembered()) : null;

@@ -64,6 +64,17 @@ class NodeStreamTest {
     }
 
     @Test
+    void shouldAdviseAnUpgradeWhenAClientDoesNotSayWhichRingsItReads() {
+        try (TestNode node = new TestNode();
+                RawClient client = new RawClient(NettyChannelBuilder.forTarget("dns:///" + node.address()).usePlaintext().build(), true, new Metadata())) {
+            final Status status = client.awaitEnd();
+
+            assertEquals(Status.Code.FAILED_PRECONDITION, status.getCode());
+            assertTrue(String.valueOf(status.getDescription()).startsWith("upgrade the client"), status::toString);
+        }
+    }
+
+    @Test
     void shouldEndTheStreamAsUnimplementedWhenItDoesNotKnowTheVersion() {
         try (TestNode node = new TestNode();
                 RawClient client = new RawClient(node.address())) {
@@ -428,9 +439,13 @@ class NodeStreamTest {
         }
 
         private RawClient(final ManagedChannel channel, final boolean takesAnswers) {
+            this(channel, takesAnswers, StreamMethod.headersOfClient());
+        }
+
+        private RawClient(final ManagedChannel channel, final boolean takesAnswers, final Metadata headers) {
             this.channel = channel;
             call = channel.newCall(StreamMethod.OPERATE, CallOptions.DEFAULT);
-            call.start(this, new Metadata());
+            call.start(this, headers);
             if (takesAnswers) {
                 takeAnswers();
             }
