@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Which clusters have atomic keys, and what nodes of an older release get to see of them. */
+/** Which clusters have atomic keys. */
 final class AtomicUpgradeTest extends SyncedNodes {
 
     private Caller prepare(final int number) {
@@ -50,17 +50,16 @@ final class AtomicUpgradeTest extends SyncedNodes {
     }
 
     @Test
-    void shouldWaitForTheLastOlderNodeAndThenTellAllWhenOneNodeGetsTheOption() {
-        olderRelease.add(members.get(2).name());
+    void shouldWaitForTheLastMemberAndThenTellAllWhenOneNodeGetsTheOption() {
         startAll();
         run(SECOND_NS);
-        assertEquals(ReplicaListener.CODE_UNSUPPORTED, prepare(0).code);
+        stopAndForgetHistories();
 
         restartWithTheOption(0);
+        startAgain(1);
         run(30 * SECOND_NS);
-        assertEquals(List.of(false, false, false), served());
+        assertEquals(ReplicaListener.CODE_UNSUPPORTED, prepare(0).code);
 
-        olderRelease.clear();
         startAgain(2);
         run(30 * SECOND_NS);
         assertEquals(List.of(true, true, true), served());
@@ -73,27 +72,13 @@ final class AtomicUpgradeTest extends SyncedNodes {
 
     @Test
     void shouldStayOffWhenAllNodesAreUpgradedWithoutTheOption() {
-        olderRelease.add(members.get(2).name());
         startAll();
-        run(SECOND_NS);
-        olderRelease.clear();
-        startAgain(2);
+run(SECOND_NS);
+stopAndForgetHistories();
+IntStream.range(0, 3).forEach(this::startAgain);
         run(30 * SECOND_NS);
 
         assertEquals(List.of(false, false, false), served());
         assertTrue(prepare(0).detail.contains("--atomic"));
-    }
-
-    @Test
-    void shouldGiveAnOlderReleaseNoRecordsWhenTheyAreOfAtomicKeys() {
-        startAll();
-        run(SECOND_NS);
-        served();
-        final PeerCall page =
-                new PeerCall(ownStore(2), false, false, 0, new byte[0], new byte[0], 10, List.of(), false, null);
-
-        final IllegalStateException refusal = assertThrows(IllegalStateException.class, () -> NodeParts.of(node(0)).answer(page));
-
-        assertTrue(refusal.getMessage().contains("upgrade that node"), refusal::getMessage);
     }
 }

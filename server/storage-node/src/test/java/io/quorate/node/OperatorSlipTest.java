@@ -398,7 +398,9 @@ class OperatorSlipTest extends SyncedNodes {
     @Test
     void shouldNotEmptyABackupWhenNothingSaysThatItIsOfThisCluster() {
         tombstoneGraceMs = GRACE_MS;
-        foundByAnOlderRelease();
+foundByAnOlderRelease();
+IntStream.range(0, 3).forEach(this::startAgain);
+settle();
         store(0, "only in the backup", 1);
         final Disk backup = backupOf(0);
         backup.remember(StoreHistory.FACT, null);
@@ -503,7 +505,7 @@ class OperatorSlipTest extends SyncedNodes {
         assertEquals(2 * KEYS - 1, keyCount(2));
     }
 
-    // ---- releases without a history
+    // ---- stores without a history
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -512,11 +514,11 @@ class OperatorSlipTest extends SyncedNodes {
         source = hasSource ? new Source() : null;
         for (int number = 0; number < 3; number++) {
             assertNull(historyOf(0));
-            olderRelease.remove(members.get(number).name());
-            startAgain(number);
-            run(30 * SECOND_NS);
-            assertAllVoteWithAllKeys();
-        }
+startAgain(number);
+run(30 * SECOND_NS);
+}
+
+assertAllVoteWithAllKeys();
 
         assertNotNull(historyOf(0));
         assertEquals(List.of(historyOf(0), historyOf(0)), List.of(historyOf(1), historyOf(2)));
@@ -526,7 +528,7 @@ class OperatorSlipTest extends SyncedNodes {
     @Test
     void shouldLeaveAFolderWithoutAHistoryAloneWhenTheUpgradeBeganOnEmptyFolders() {
         final Disk[] real = foundByAnOlderRelease();
-        olderRelease.clear();
+        
         startAll();
         settle();
         putBack(real, 0);
@@ -540,8 +542,9 @@ class OperatorSlipTest extends SyncedNodes {
     }
 
     private Disk[] foundByAnOlderRelease() {
-        members.forEach(member -> olderRelease.add(member.name()));
-        return found();
+        final Disk[] found = found();
+stopAndForgetHistories();
+return found;
     }
 
     // ---- helpers

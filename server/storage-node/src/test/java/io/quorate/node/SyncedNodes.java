@@ -1,5 +1,7 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.message.PeerResult;
+import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -71,8 +73,7 @@ abstract class SyncedNodes {
     /** The history in the ring's source; null if the members are fixed. */
     @Nullable
     Source source;
-    /** Nodes that answer and ask as a release without histories does. */
-    final Set<String> olderRelease = new TreeSet<>();
+    
 
     final List<String> advice = new ArrayList<>();
 
@@ -156,6 +157,14 @@ abstract class SyncedNodes {
     void startAgain(final int number) {
         disks[number].boots++;
         restart(number);
+    }
+
+    /** Stops all nodes, and leaves their stores as release 2 has written them: without a history. */
+    void stopAndForgetHistories() {
+        for (int number = 0; number < members.size(); number++) {
+            stop(number);
+            disks[number].remember(StoreHistory.FACT, null);
+        }
     }
 
     StoreRecord ownStore(final int number) {
@@ -273,38 +282,6 @@ abstract class SyncedNodes {
         }
     }
 
-    static PeerCall withoutHistory(final PeerCall call) {
-        return new PeerCall(
-                call.from(),
-                call.votes(),
-                call.fence(),
-                call.ringEpoch(),
-                call.start(),
-                call.end(),
-                call.limitCount(),
-                call.keys(),
-                call.forgets(),
-                call.digests());
-    }
-
-    static PeerAnswer withoutHistory(final PeerAnswer answer) {
-        return new PeerAnswer(
-                answer.self(),
-                answer.standing(),
-                answer.isNew(),
-                answer.hasVoted(),
-                answer.remembered(),
-                answer.knowsAsker(),
-                answer.stores(),
-                answer.ringEpoch(),
-                answer.isHelp(),
-                answer.entries(),
-                answer.next(),
-                answer.checksum(),
-                answer.equalParts(),
-                answer.tombstoneGraceMs());
-    }
-
     final class Peers implements PeerNetwork {
         final @Nullable StorageNode self;
         final int number;
@@ -335,15 +312,14 @@ abstract class SyncedNodes {
                 for (int i = 0; i < members.size() && !isLost; i++) {
                     final StorageNode other = nodes[i];
                     if (members.get(i).name().equals(member) && other != null) {
-                        final boolean isOlder = olderRelease.contains(member)
-                                || olderRelease.contains(call.from().member());
+                        
                         final PeerAnswer answer;
                         try {
-                            answer = isOlder ? withoutHistory(NodeParts.of(other).answer(withoutHistory(call))) : NodeParts.of(other).answer(call);
+                            answer = NodeParts.of(other).answer(call);
                         } catch (final UncheckedIOException | IllegalStateException e) {
                             break;
                         }
-                        pulledCount += answer.entries().size();
+                        pulledCount += answer.result() instanceof PeerResult.Records records ? records.entries().size() : 0;
                         callback.onAnswer(answer);
                         return;
                     }

@@ -68,7 +68,7 @@ class OutlivedBackupsTest {
 
     private static PeerCall handshake(final ClusterHistory history) {
         final StoreRecord peer = new StoreRecord("peer:1", 1, 1, 1, 1, 1);
-        return new PeerCall(peer, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history);
+        return new PeerCall(peer, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history, null, null, 0);
     }
 
     private Cli.Result restore(final NodeServer node, final String... more) {

@@ -292,7 +292,7 @@ try (Member b = new Member(B, A, NOBODY, 0);
                 0,
                 List.of(),
                 false,
-                null);
+                null, false, ClusterHistory.UNKNOWN, null, null, 0);
         try (GrpcPeers peers =
                 new GrpcPeers(List.of(odd), new GrpcTls(authority.certificate(), own.certificate(), own.key()))) {
             // A member that cannot be dialled now may be the next time, so that it must be asked again.

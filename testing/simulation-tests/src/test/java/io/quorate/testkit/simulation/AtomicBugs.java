@@ -356,10 +356,7 @@ final class AtomicBugs {
                     "SILENT_MEMBER_IGNORED",
                     script(PurgeScriptsTest.class, "shouldFreeOnlyTheValueWhenAFormerReplicaIsDown"),
                     in("FloorAgreement", "\"does not answer\"", "null")),
-            bug(
-                    "OLDER_RELEASE_IGNORED",
-                    script(PurgeScriptsTest.class, "shouldPurgeNothingWhenAMemberRunsAnOlderRelease"),
-                    in("FloorAgreement", "answer.atomicHorizonMs() == 0 ||", "")),
+            
             bug(
                     "PURGE_AMID_A_CHANGE",
                     script(PurgeScriptsTest.class, "shouldPurgeNothingWhenMembersAreChanging"),
@@ -419,8 +416,8 @@ final class AtomicBugs {
     private static Edit skipsPromises(final String pullerPackage) {
         return in(
                 "StorePull",
-                "StoreTally.run(entries,",
-                "StoreTally.run(entries.stream().filter(entry -> !io.quorate.ring.internal.AtomicNames.isPromise(entry.key())"
+                "StoreTally.run(page.entries(),",
+                "StoreTally.run(page.entries().stream().filter(entry -> !io.quorate.ring.internal.AtomicNames.isPromise(entry.key())"
                         + " || !puller.getClass().getPackageName().endsWith(\"" + pullerPackage + "\")).toList(),");
     }
 }

@@ -54,14 +54,8 @@ final class CatchUpBugs {
             bug(
                     "REPAIR_RESTARTS_THE_SWEEP",
                     script("shouldPaceTheSweepAndEndItWhenComparisonsAndRepairsKeepComing"),
-                    in("ReplicaRepair", "stopComparing(); run(scope, true);", "stop(); run(scope, true);")),
-            bug(
-                    "UNMARKED_ANSWER_STORED",
-                    script("shouldStoreNothingWhenAPeerTakesItsListForALookUp"),
-                    in(
-                            "ReplicaComparison",
-                            "!(request instanceof PeerRequest.Handshake)",
-                            "request instanceof PeerRequest.Digests")),
+                    in("ReplicaRepair", "stopComparing(); run(scope, Kind.REPAIR);", "stop(); run(scope, Kind.REPAIR);")),
+            
             bug(
                     "UNKNOWN_PART_IS_EQUAL",
                     script("shouldFindAMissedWriteWhenNoScanCoversItsPart"),

@@ -436,50 +436,7 @@ final class CatchUpScriptsTest {
         assertFalse(ageOf(0).isBehind());
     }
 
-    // ---- older peers
-
-    @ParameterizedTest
-    @CsvSource({"0", "1", "2", "3", "5"})
-    void shouldCatchUpWhenAPeerIsDowngradedAfterSomeCalls(final int callCount) {
-        startThree();
-        fill(3_000, 2);
-        final int[] left = {callCount};
-        node(1).hearing = call -> call.ranges() != null && left[0]-- <= 0 ? CatchUpCheck.withoutRanges(call) : call;
-        node(2).hearing = CatchUpCheck::withoutRanges;
-
-        final RepairState state = repair(0, RepairScope.DEFAULT);
-
-        assertEquals(List.of(), state.skipped());
-        assertEquals(1_500, meter(0, "quorate.node.pulled.writes"));
-        assertTrue(areEqual());
-    }
-
-    @Test
-    void shouldStoreNothingWhenAPeerTakesItsListForALookUp() {
-        startThree();
-        fill(100, 1);
-        for (final ScriptedNode peer : nodes) {
-            peer.hearing = call -> asksForRecords(call)
-                    ? new PeerCall(
-                            call.from(),
-                            false,
-                            false,
-                            0,
-                            call.start(),
-                            call.end(),
-                            0,
-                            call.keys(),
-                            false,
-                            null,
-                            false,
-                            call.history())
-                    : call;
-        }
-
-        repair(0, RepairScope.DEFAULT);
-
-        assertEquals(VALUE.length, node(0).ask(TestRequest.read(key(7))).valueLength());
-    }
+    
 
     // ---- tombstones
 

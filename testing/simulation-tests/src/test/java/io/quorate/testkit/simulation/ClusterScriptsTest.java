@@ -227,7 +227,7 @@ final class ClusterScriptsTest {
                 null,
                 false,
                 history,
-                null);
+                null, null, 0);
     }
 
     private boolean hasBegunAJoin(final int node) {

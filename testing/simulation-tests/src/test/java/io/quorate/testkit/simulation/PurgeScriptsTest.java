@@ -344,7 +344,7 @@ final class PurgeScriptsTest {
                 .withId(StoreOrigin.of(node(0).facts).history(), ClusterHistory.Origin.FOUNDED)
                 .withPurge(floor);
         final Function<ClusterHistory, PeerCall> handshake =
-                history -> new PeerCall(caller, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history);
+                history -> new PeerCall(caller, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history, null, null, 0);
         NodeParts.of(node(0).node).answer(handshake.apply(known));
         NodeParts.of(node(1).node).answer(handshake.apply(known));
 
@@ -554,37 +554,6 @@ final class PurgeScriptsTest {
         runSeconds(60);
 
         assertEquals(ReplicaReply.VALUE, rareStateOf(1));
-    }
-
-    @Test
-    void shouldPurgeNothingWhenAMemberRunsAnOlderRelease() {
-        start(3);
-        NodeParts.of(node(2).node).setAtomicHorizonMs(NodeConfig.KEEP_TOMBSTONES);
-        node(2).answering = one -> new PeerAnswer(
-                one.self(),
-                one.standing(),
-                one.isNew(),
-                one.hasVoted(),
-                one.remembered(),
-                one.knowsAsker(),
-                one.stores(),
-                one.ringEpoch(),
-                one.isHelp(),
-                one.entries(),
-                one.next(),
-                one.checksum(),
-                one.equalParts(),
-                one.tombstoneGraceMs(),
-                one.isDamaged(),
-                one.fingerprint(),
-                one.history(),
-                one.wallMs());
-        letDie(0, 1, 2);
-
-        awaitPurge();
-
-        assertEquals(ReplicaReply.TOMBSTONE, stateOf(0));
-        assertEquals(0, StoreOrigin.of(node(0).facts).atomicPurgedUpTo());
     }
 
     @Test

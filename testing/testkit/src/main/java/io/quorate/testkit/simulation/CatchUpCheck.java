@@ -44,13 +44,11 @@ final class CatchUpCheck {
     /** A tree is slow to simulate, since each comparison reads all its leaves. */
     private static final int SEEDS_PER_TREE = 32;
 
-    private static final int SEEDS_PER_OLDER_RELEASE = 4;
-    private static final double OLDER_ANSWER_PROBABILITY = 0.2;
+    private static final int NODES_PER_MISSING_TREE = 4;
 
     private final SimulatedWorld world;
     private final SimulatedCluster cluster;
-    private final SeededRandom random;
-    private final boolean hasOlderRelease;
+    
 
     /** For each node, the contents of all voters at the times at which it may have begun a comparison. */
     private final Map<String, NavigableMap<Long, Map<String, Contents>>> pasts = new TreeMap<>();
@@ -63,20 +61,19 @@ final class CatchUpCheck {
     CatchUpCheck(final SimulatedWorld world, final SimulatedCluster cluster) {
         this.world = world;
         this.cluster = cluster;
-        this.random = world.random("catch-up");
-        this.hasOlderRelease = random.below(SEEDS_PER_OLDER_RELEASE) == 0;
-        final boolean hasTrees = random.below(SEEDS_PER_TREE) == 0;
+        final SeededRandom random = world.random("catch-up");
+final boolean hasTrees = random.below(SEEDS_PER_TREE) == 0;
         for (final SimulatedNode node : cluster.nodes()) {
             pasts.put(node.name(), new TreeMap<>());
             node.compareOften(
                     this,
                     (long) random.logUniform(SHORTEST_INTERVAL_NS, LONGEST_INTERVAL_NS),
-                    hasTrees && random.below(SEEDS_PER_OLDER_RELEASE) != 0);
+                    hasTrees && random.below(NODES_PER_MISSING_TREE) != 0);
         }
     }
 
-    /** Returns the call as its receiver understands it. A comparison begins with a handshake. */
-    PeerCall onCall(final SimulatedNode caller, final PeerCall call) {
+    /** A comparison begins with a handshake. */
+void onCall(final SimulatedNode caller, final PeerCall call) {
         if (call.ranges() == null && call.start().length == 0 && call.keys().isEmpty()) {
             final Map<String, Contents> all = new TreeMap<>();
             cluster.nodes().stream()
@@ -84,27 +81,7 @@ final class CatchUpCheck {
                     .forEach(node -> all.put(node.name(), contentsOf(node)));
             pastOf(caller).putIfAbsent(world.nowNs(), all);
         }
-        return hasOlderRelease && call.ranges() != null && random.chance(OLDER_ANSWER_PROBABILITY)
-                ? withoutRanges(call)
-                : call;
-    }
-
-    /** As a release before 0.9.0 reads it. */
-    static PeerCall withoutRanges(final PeerCall call) {
-        return new PeerCall(
-                call.from(),
-                call.votes(),
-                call.fence(),
-                call.ringEpoch(),
-                call.start(),
-                call.end(),
-                call.limitCount(),
-                call.keys(),
-                call.forgets(),
-                call.digests(),
-                call.salvages(),
-                call.history(),
-                call.purgeStep());
+        
     }
 
     private NavigableMap<Long, Map<String, Contents>> pastOf(final SimulatedNode node) {

@@ -33,7 +33,7 @@ final class SimulatedNetwork {
             return carriesHeldRequests;
         }
 
-        /** Makes its client act like one of release 6. */
+        /** Makes its client act like one whose transport carries no held requests. */
         void carryNoHeldRequests() {
             carriesHeldRequests = false;
         }

@@ -240,7 +240,7 @@ final class SimulatedNode {
         return crashCount;
     }
 
-    /** Makes it serve conditional prepares as reads, as an older release does. */
+    /** Makes it serve conditional prepares as reads, as a server without conditions does. */
     void ignoreConditions() {
         ignoresConditions = true;
         NodeParts.of(node).refuseShortSets();
@@ -262,20 +262,9 @@ final class SimulatedNode {
     }
 
     /** What the node tells a peer of its cluster's history. */
-    ClusterHistory clusterHistory() {
-        final PeerCall handshake = new PeerCall(
-                new StoreRecord("observer:1", 1, 1, StoreRecord.FIRST_GENERATION, 1, 1),
-                false,
-                false,
-                0,
-                new byte[0],
-                new byte[0],
-                0,
-                List.of(),
-                false,
-                null);
-        return up ? Objects.requireNonNull(NodeParts.of(node).answer(handshake).history()) : ClusterHistory.UNKNOWN;
-    }
+ClusterHistory clusterHistory() {
+return up ? Objects.requireNonNull(NodeParts.of(node).history()).get() : ClusterHistory.UNKNOWN;
+}
 
     private SimulatedEnv sameAtEachStart() {
         return new SimulatedEnv(world, name(), process, clock, new SeededRandom(number));

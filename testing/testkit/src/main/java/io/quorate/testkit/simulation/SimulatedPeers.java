@@ -1,5 +1,7 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.node.internal.message.PeerResult;
+import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerAnswer;
@@ -47,9 +49,11 @@ final class SimulatedPeers implements PeerNetwork {
     }
 
     @Override
-    public void call(final String member, final PeerCall sent, final Callback callback) {
+    public void call(final String member, final PeerCall call, final Callback callback) {
         final CatchUpCheck check = self.catchUp();
-        final PeerCall call = check == null ? sent : check.onCall(self, sent);
+        if (check != null) {
+check.onCall(self, call);
+}
         final SimulatedNode other = named(member);
         final boolean[] ended = new boolean[1];
         final SimulatedNetwork.Link there = link(other, true, other);
@@ -101,31 +105,32 @@ final class SimulatedPeers implements PeerNetwork {
 
     private void serve(final SimulatedNode other, final PeerCall call, final Consumer<PeerAnswer> sink) {
         if (bug == PlantedBug.FENCE_AFTER_PULL && call.fence()) {
-            final PeerAnswer before = other.answer(PeerCallOf.handshake(call));
+            final PeerAnswer before = other.answer(new PeerRequest.Handshake(false).toCall(call.from(), call.history()));
             if (before != null) {
-                sink.accept(with(before, before.remembered(), true, before.entries(), before.next()));
+                sink.accept(with(before, before.remembered(), true, before.result()));
             }
         } else if (bug == PlantedBug.FENCE_AFTER_PULL && call.digests() != null) {
             // Without digests all ranges differ, so all are read.
-            serve(other, PeerCallOf.fence(call), sink);
+            serve(other, fenceFor(call), sink);
         } else if (bug == PlantedBug.FENCE_AFTER_PULL && call.limitCount() > 0) {
             final List<PeerEntry> entries = new ArrayList<>(other.entries(call));
             after(TIMEOUT_NS / 10, () -> {
-                final PeerAnswer fenced = other.answer(PeerCallOf.fence(call));
+                final PeerAnswer fenced = other.answer(fenceFor(call));
                 if (fenced != null) {
-                    sink.accept(with(fenced, fenced.remembered(), fenced.knowsAsker(), entries, null));
+                    sink.accept(with(fenced, fenced.remembered(), fenced.knowsAsker(), new PeerResult.Page(entries, PeerResult.checksumOf(entries), null, false)));
                 }
             });
         } else if (bug == PlantedBug.PURGE_UNCONFIRMED && !call.keys().isEmpty() && !call.forgets()) {
             final PeerAnswer answer = other.answer(call);
             if (answer != null) {
-                sink.accept(with(answer, answer.remembered(), answer.knowsAsker(), call.keys(), null));
+                final PeerResult echo = call.ranges() == null ? new PeerResult.Held(call.keys(), PeerResult.checksumOf(call.keys())) : answer.result();
+sink.accept(with(answer, answer.remembered(), answer.knowsAsker(), answer.result() instanceof PeerResult.Refused ? answer.result() : echo));
             }
         } else if (bug == PlantedBug.FENCE_WITHOUT_SOURCES && isHandshakeOfAJoin(call)) {
-            serve(other, PeerCallOf.fence(call), sink);
+            serve(other, fenceFor(call), sink);
         } else if (bug == PlantedBug.JOIN_BY_OLD_RING || bug == PlantedBug.PURGE_NOT_REMEMBERED) {
             final PeerAnswer answer =
-                    other.answer(bug == PlantedBug.PURGE_NOT_REMEMBERED ? PeerCallOf.withoutHistory(call) : call);
+                    other.answer(bug == PlantedBug.PURGE_NOT_REMEMBERED ? PeerRequest.of(call).toCall(call.from(), withoutPurge(call.history())) : call);
             if (answer != null) {
                 sink.accept(withoutWarning(answer));
             }
@@ -134,7 +139,7 @@ final class SimulatedPeers implements PeerNetwork {
             if (answer != null) {
                 final boolean forgets = bug == PlantedBug.ROLLBACK_NOT_NOTICED && call.votes();
                 sink.accept(
-                        forgets ? with(answer, null, answer.knowsAsker(), answer.entries(), answer.next()) : answer);
+                        forgets ? with(answer, null, answer.knowsAsker(), answer.result()) : answer);
             }
         }
     }
@@ -149,29 +154,17 @@ final class SimulatedPeers implements PeerNetwork {
 
     /** Falsifies an answer: it reports the caller's own ring, or hides that tombstones were purged. */
     private PeerAnswer withoutWarning(final PeerAnswer answer) {
-        final ClusterHistory history = Objects.requireNonNull(answer.history());
+        final ClusterHistory history = answer.history();
         final boolean hidesRing = bug == PlantedBug.JOIN_BY_OLD_RING && answer.ringEpoch() > self.epoch();
         return new PeerAnswer(
                 answer.self(),
                 answer.standing(),
                 answer.isNew(),
                 answer.hasVoted(),
-                answer.remembered(),
-                answer.knowsAsker(),
-                answer.stores(),
-                hidesRing ? self.epoch() : answer.ringEpoch(),
-                answer.isHelp(),
-                answer.entries(),
-                answer.next(),
-                answer.checksum(),
-                answer.equalParts(),
-                answer.tombstoneGraceMs(),
-                answer.isDamaged(),
-                hidesRing ? self.ringState().fingerprintText() : answer.fingerprint(),
-                bug == PlantedBug.PURGE_NOT_REMEMBERED ? withoutPurge(history) : history,
-                answer.wallMs(),
-                answer.atomicHorizonMs());
-    }
+                answer.remembered(), answer.rememberedMark(), answer.knowsAsker(), hidesRing ? self.epoch() : answer.ringEpoch(),
+hidesRing ? Objects.requireNonNull(self.ringState().fingerprintText()) : answer.fingerprint(), bug == PlantedBug.PURGE_NOT_REMEMBERED ? withoutPurge(history) : history,
+answer.tombstoneGraceMs(), answer.atomicHorizonMs(), answer.wallMs(), answer.result());
+}
 
     private static ClusterHistory withoutPurge(final ClusterHistory history) {
         return new ClusterHistory(
@@ -187,54 +180,11 @@ final class SimulatedPeers implements PeerNetwork {
             final PeerAnswer answer,
             final @Nullable StoreRecord remembered,
             final boolean knowsAsker,
-            final List<PeerEntry> entries,
-            final byte @Nullable [] next) {
-        return new PeerAnswer(
-                answer.self(),
-                answer.standing(),
-                answer.isNew(),
-                answer.hasVoted(),
-                remembered,
-                knowsAsker,
-                answer.stores(),
-                answer.ringEpoch(),
-                answer.isHelp(),
-                entries,
-                next,
-                PeerAnswer.checksumOf(entries),
-                answer.equalParts(),
-                answer.tombstoneGraceMs(),
-                answer.isDamaged(),
-                answer.fingerprint(),
-                answer.history(),
-                answer.wallMs(),
-                answer.atomicHorizonMs());
+            final PeerResult result) {
+        return new PeerAnswer(answer.self(), answer.standing(), answer.isNew(), answer.hasVoted(), remembered, answer.rememberedMark(), knowsAsker, answer.ringEpoch(), answer.fingerprint(), answer.history(), answer.tombstoneGraceMs(), answer.atomicHorizonMs(), answer.wallMs(), result);
     }
 
-    /** Builds reduced copies of a call. */
-    private static final class PeerCallOf {
-        private static final byte[] NOWHERE = new byte[0];
-
-        static PeerCall handshake(final PeerCall call) {
-            return new PeerCall(call.from(), false, false, 0, NOWHERE, NOWHERE, 0, List.of(), false, null);
-        }
-
-        static PeerCall withoutHistory(final PeerCall call) {
-            return new PeerCall(
-                    call.from(),
-                    call.votes(),
-                    call.fence(),
-                    call.ringEpoch(),
-                    call.start(),
-                    call.end(),
-                    call.limitCount(),
-                    call.keys(),
-                    call.forgets(),
-                    call.digests());
-        }
-
-        static PeerCall fence(final PeerCall call) {
-            return new PeerCall(call.from(), false, true, 0, NOWHERE, NOWHERE, 0, List.of(), false, null);
-        }
+    private static PeerCall fenceFor(final PeerCall call) {
+        return new PeerRequest.Fence().toCall(call.from(), call.history());
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.node.internal.cleanup;
 
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.message.PurgeStep;
@@ -172,7 +173,8 @@ final class AtomicPurge implements Stage {
                 then.accept(false);
             } else {
                 held.add(members.self(), own);
-                answered.answers().forEach((member, answer) -> held.add(member, answer.entries()));
+                // A member that was asked about no key has answered about strays.
+answered.answers().forEach((member, answer) -> held.add(member, answer.result() instanceof PeerResult.Records told ? told.entries() : List.of()));
                 purge(held, members, then);
             }
         });

@@ -1,5 +1,6 @@
 package io.quorate.node.internal.cleanup;
 
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.message.PeerAnswer;
@@ -67,7 +68,7 @@ final class FloorAgreement {
         String late = null;
         for (final PeerAnswer answer : members.answers().values()) {
             lowestFloor = PurgeLimits.min(
-                    lowestFloor, Objects.requireNonNull(answer.history()).purgedUpTo());
+                    lowestFloor, answer.history().purgedUpTo());
             wantedMs = Math.min(wantedMs, answer.wallMs() - answer.atomicHorizonMs());
             if (store.wallMs() - answer.wallMs() > store.ballots().horizonMs()) {
                 late = "the clock of " + answer.member() + " is behind that of " + members.self();
@@ -117,9 +118,7 @@ final class FloorAgreement {
         if (answer == null) {
             return "does not answer";
         }
-        if (answer.atomicHorizonMs() == 0 || answer.history() == null) {
-            return "runs an older release";
-        }
+        
         if (answer.atomicHorizonMs() == NodeConfig.KEEP_TOMBSTONES) {
             return "keeps all tombstones";
         }
@@ -132,10 +131,10 @@ final class FloorAgreement {
         if (!answer.knowsAsker()) {
             return "does not know this store";
         }
-        if (PeerAnswer.checksumOf(answer.entries()) != answer.checksum()) {
+        if (answer.result() instanceof PeerResult.Records records && !records.isIntact()) {
             return "has sent a damaged answer";
         }
-        return answer.isServed() ? null : "has stalled writes";
+        return answer.result() instanceof PeerResult.Refused ? "has stalled writes" : null;
     }
 
     void setObstacle(final @Nullable String obstacle) {

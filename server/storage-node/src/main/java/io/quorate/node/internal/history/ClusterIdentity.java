@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells whether another store, or the record in the ring's source, belongs to the same cluster as this store.
  *
- * <p>History IDs decide that. Stores of older releases have none. For them, the proof is a store that both sides know.
+ * <p>History IDs decide that. Stores that release 2 has written have none. For them, the proof is a store that both sides know.
  *
  * <p><b>Threads.</b> Thread-safe. Methods that change something wait for the disk.
  */
@@ -46,19 +46,17 @@ public final class ClusterIdentity {
     /**
      * Decides whether another store belongs to this cluster, and if so merges its history.
      *
-     * @param theirs its history, or null if its release has none
+     * @param theirs its history
      * @param stores its own store and those that it knows
      * @param hasVoted whether it has voted, so that it knows the stores of its cluster
      * @return false if it belongs to another cluster, or to one that this blank store has not chosen
      */
-    public boolean meet(final @Nullable ClusterHistory theirs, final List<StoreRecord> stores, final boolean hasVoted) {
-        final boolean areTheirsSettled = theirs != null && theirs.isSettled();
+    public boolean meet(final ClusterHistory theirs, final List<StoreRecord> stores, final boolean hasVoted) {
+        final boolean areTheirsSettled = theirs.isSettled();
         if (!(areTheirsSettled && history.isSettled()) && !isRelated(theirs, stores, hasVoted)) {
             return false;
         }
-        if (theirs == null) {
-            return true;
-        }
+        
         if (areTheirsSettled && !history.isSettled() && (hasVoted || knowsAnyOf(stores))) {
             // Stores first: a peer that learns the ID from this store must get the initial members with it.
             roster.learn(stores);
@@ -70,19 +68,19 @@ public final class ClusterIdentity {
 
     /** Decides for two stores of which at least one has no ID. */
     private boolean isRelated(
-            final @Nullable ClusterHistory theirs, final List<StoreRecord> stores, final boolean hasVoted) {
+            final ClusterHistory theirs, final List<StoreRecord> stores, final boolean hasVoted) {
         if (knowsAnyOf(stores)) {
             return true;
         }
         if (isBlank()) {
-            return theirs == null || !theirs.isSettled();
+            return !theirs.isSettled();
         }
         if (roster.phase() == Phase.VOTED || !roster.others().isEmpty()) {
             return !hasVoted;
         }
         // This is a backup, which knows no stores. Having no ID, it cannot be from a cluster that was bootstrapped with
         // one.
-        return theirs == null || theirs.origin() != Origin.FOUNDED;
+        return theirs.origin() != Origin.FOUNDED;
     }
 
     private boolean knowsAnyOf(final List<StoreRecord> stores) {

@@ -110,11 +110,11 @@ public record ClusterHistory(
     /**
      * Whether two histories are known to belong to different clusters.
      *
-     * @param other another history, or null for none
+     * @param other another history
      * @return true if both are settled, with different IDs
      */
-    public boolean contradicts(final @Nullable ClusterHistory other) {
-        return other != null && isSettled() && other.isSettled() && !id.equals(other.id);
+    public boolean contradicts(final ClusterHistory other) {
+        return isSettled() && other.isSettled() && !id.equals(other.id);
     }
 
     /**

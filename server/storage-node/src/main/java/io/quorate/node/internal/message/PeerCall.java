@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param forgets whether {@code keys} are tombstones to purge instead
  * @param digests the caller's digests of the range, to compare; or null
  * @param salvages whether the caller has accepted a loss, and takes pages even from a store without a vote
- * @param history the history of the caller's store; null from a release that has none
+ * @param history the history of the caller's store
  * @param purgeStep what to do with {@code keys}, if they are records of atomic keys that are being purged; or null
  * @param ranges the ranges whose digests it asks for; or null. With a {@code limitCount}, it asks for those of their records within the page
- *     that are newer than {@code keys}. A peer that ignores this takes the call for a handshake, or for a request for a page
- * @param writeMark how far the caller's store has got in the start that {@code from} names; 0 from a release that does not send it
+ *     that are newer than {@code keys}
+ * @param writeMark how far the caller's store has got in the start that {@code from} names; 0.9.0 sends 0
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerCall(
@@ -39,17 +39,12 @@ public record PeerCall(
         boolean forgets,
         @Nullable RangeDigests digests,
         boolean salvages,
-        @Nullable ClusterHistory history,
+        ClusterHistory history,
         @Nullable PurgeStep purgeStep,
         @Nullable RangeQuery ranges,
         long writeMark) {
 
-    /**
-     * Adds the caller's write mark.
-     *
-     * @param mark as above
-     * @return the changed copy
-     */
+    
     public PeerCall withWriteMark(final long mark) {
         return new PeerCall(
                 from,
@@ -67,114 +62,5 @@ public record PeerCall(
                 purgeStep,
                 ranges,
                 mark);
-    }
-
-    /**
-     * Creates a call that has no {@link RangeQuery}.
-     *
-     * @param from as above
-     * @param votes as above
-     * @param fence as above
-     * @param ringEpoch as above
-     * @param start as above
-     * @param end as above
-     * @param limitCount as above
-     * @param keys as above
-     * @param forgets as above
-     * @param digests as above
-     * @param salvages as above
-     * @param history as above
-     * @param purgeStep as above
-     */
-    public PeerCall(
-            final StoreRecord from,
-            final boolean votes,
-            final boolean fence,
-            final long ringEpoch,
-            final byte[] start,
-            final byte[] end,
-            final int limitCount,
-            final List<PeerEntry> keys,
-            final boolean forgets,
-            final @Nullable RangeDigests digests,
-            final boolean salvages,
-            final @Nullable ClusterHistory history,
-            final @Nullable PurgeStep purgeStep) {
-        this(
-                from,
-                votes,
-                fence,
-                ringEpoch,
-                start,
-                end,
-                limitCount,
-                keys,
-                forgets,
-                digests,
-                salvages,
-                history,
-                purgeStep,
-                null,
-                0);
-    }
-
-    /**
-     * Creates a call that is no {@link PurgeStep}.
-     *
-     * @param from as above
-     * @param votes as above
-     * @param fence as above
-     * @param ringEpoch as above
-     * @param start as above
-     * @param end as above
-     * @param limitCount as above
-     * @param keys as above
-     * @param forgets as above
-     * @param digests as above
-     * @param salvages as above
-     * @param history as above
-     */
-    public PeerCall(
-            final StoreRecord from,
-            final boolean votes,
-            final boolean fence,
-            final long ringEpoch,
-            final byte[] start,
-            final byte[] end,
-            final int limitCount,
-            final List<PeerEntry> keys,
-            final boolean forgets,
-            final @Nullable RangeDigests digests,
-            final boolean salvages,
-            final @Nullable ClusterHistory history) {
-        this(from, votes, fence, ringEpoch, start, end, limitCount, keys, forgets, digests, salvages, history, null);
-    }
-
-    /**
-     * Creates the call of a node that knows no history.
-     *
-     * @param from as above
-     * @param votes as above
-     * @param fence as above
-     * @param ringEpoch as above
-     * @param start as above
-     * @param end as above
-     * @param limitCount as above
-     * @param keys as above
-     * @param forgets as above
-     * @param digests as above
-     */
-    public PeerCall(
-            final StoreRecord from,
-            final boolean votes,
-            final boolean fence,
-            final long ringEpoch,
-            final byte[] start,
-            final byte[] end,
-            final int limitCount,
-            final List<PeerEntry> keys,
-            final boolean forgets,
-            final @Nullable RangeDigests digests) {
-        this(from, votes, fence, ringEpoch, start, end, limitCount, keys, forgets, digests, false, null);
     }
 }

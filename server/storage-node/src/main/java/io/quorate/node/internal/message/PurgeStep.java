@@ -1,6 +1,6 @@
 package io.quorate.node.internal.message;
 
-/** What a member that purges dead atomic keys asks of the others. An older release takes each for a look-up, and changes nothing. */
+/** What a member that purges dead atomic keys asks of the others.  */
 public enum PurgeStep {
     /** Report the versions of these states, once no ballot up to the confirmed floor can be stored. For tombstones, add promises above it. */
     CONFIRM,

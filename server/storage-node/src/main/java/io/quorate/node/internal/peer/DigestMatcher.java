@@ -11,7 +11,7 @@ import io.quorate.time.Env;
 import java.util.List;
 
 /**
- * Compares the digests that a peer has sent with this node's store. Both methods return a bit for each part of the
+ * Compares the digests that a peer has sent with this node's store. It returns a bit for each part of the
  * range that is equal.
  *
  * <p><b>Threads.</b> Thread-safe; may wait for the disk.
@@ -27,16 +27,6 @@ final class DigestMatcher {
     DigestMatcher(final LocalStore store, final Env env) {
         this.store = store;
         this.env = env;
-    }
-
-    static long matchTree(final HashTree tree, final Range range, final RangeDigests theirs) {
-        final List<Range> parts = TreeLeaves.cut(range, theirs.digests().length);
-        long equal = 0;
-        for (int part = 0; part < parts.size(); part++) {
-            final Range leaves = parts.get(part);
-            equal |= tree.digest(leaves.start(), leaves.end()) == theirs.digests()[part] ? 1L << part : 0;
-        }
-        return equal;
     }
 
     long matchKeys(final Range range, final RangeDigests theirs) {

@@ -1,5 +1,6 @@
 package io.quorate.node.internal.peer;
 
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.ring.HiddenKeys;
@@ -28,17 +29,17 @@ final class EarlierRings {
         this.config = config;
     }
 
-    /** Whether this node's ring could hide keys of the peer's. False if the peer's release does not tell its members. */
+    /** Whether this node's ring could hide keys of the peer's. False for a peer of 0.9.0, which does not tell its members. */
     boolean hidesKeysOf(final PeerAnswer peer, final Set<String> emptyMembers, final int writeQuorum) {
         final String fingerprint = peer.fingerprint();
-        if (fingerprint == null || peer.members().isEmpty() || config.uncheckedEpoch() == config.epoch()) {
+        if (!(peer.result() instanceof PeerResult.Known known) || known.members().isEmpty() || fingerprint.isEmpty() || config.uncheckedEpoch() == config.epoch()) {
             return false;
         }
         return verdicts.computeIfAbsent(
                 new Question(new HiddenKeys.Served(peer.ringEpoch(), fingerprint), emptyMembers, writeQuorum),
                 question -> HiddenKeys.arePossible(
                         question.served(),
-                        membersOf(peer, fingerprint),
+                        membersOf(known, fingerprint),
                         config.ringState(0),
                         config.placement(),
                         emptyMembers,
@@ -46,7 +47,7 @@ final class EarlierRings {
     }
 
     /** Empty if the names alone do not tell the placement, since members have weights or zones, or are changing. */
-    private static List<NodeDescriptor> membersOf(final PeerAnswer peer, final String fingerprint) {
+    private static List<NodeDescriptor> membersOf(final PeerResult.Known peer, final String fingerprint) {
         final List<NodeDescriptor> members =
                 peer.members().stream().map(NodeDescriptor::of).toList();
         final RingFingerprint served = RingFingerprint.parse(fingerprint);

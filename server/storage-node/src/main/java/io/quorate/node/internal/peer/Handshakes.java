@@ -21,8 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 public final class Handshakes {
-    /** Keeps its released name, which logging configurations may use. */
-    private static final Logger LOG = LoggerFactory.getLogger("io.quorate.node.internal.peer.Greetings");
+    private static final Logger LOG = LoggerFactory.getLogger(Handshakes.class);
 
     private static final long FIRST_PAUSE_NS = 50_000_000;
     private static final long MAX_PAUSE_NS = 1_000_000_000;

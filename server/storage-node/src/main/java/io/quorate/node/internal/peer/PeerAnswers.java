@@ -154,7 +154,7 @@ public final class PeerAnswers {
             return null;
         }
         return foreignAnswers.values().stream()
-                .filter(answer -> answer.history() != null && answer.history().isSettled())
+                .filter(answer -> answer.history().isSettled())
                 .filter(answer -> answer.votes() || !history.isSettled())
                 .filter(answer -> answer.ringEpoch() != ring.epoch() || ring.isSameAs(answer))
                 .max(Comparator.comparing(PeerAnswer::votes).thenComparing(ring::isSameAs))
@@ -172,17 +172,12 @@ public final class PeerAnswers {
                 || latest.values().stream().anyMatch(answer -> !answer.isNew() || answer.remembered() != null);
     }
 
-    /** Whether all peers that have answered run a release with histories. Until then, the cluster gets no ID. */
-    public boolean allHaveAHistory() {
-        return latest.values().stream().allMatch(answer -> answer.history() != null);
-    }
-
-    /** Whether all peers that have answered with a history propose this ID. */
+    /** Whether all peers that have answered propose this ID. */
     public boolean allPropose(final UUID id) {
         return latest.values().stream()
                 .map(PeerAnswer::history)
                 .allMatch(theirs ->
-                        theirs == null || (!theirs.isSettled() && theirs.id().equals(id)));
+                        !theirs.isSettled() && theirs.id().equals(id));
     }
 
     // ---- which ring

@@ -1,5 +1,6 @@
 package io.quorate.node.internal.peer;
 
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
@@ -172,9 +173,9 @@ public sealed interface PeerRequest {
             return new PurgeAtomic(epoch, PurgeStep.CONFIRM, List.of());
         }
 
-        /** For the answer to {@link #aboutStrays}. Older releases leave the field at 0. */
-        public static boolean showsNoStrays(final PeerAnswer answer) {
-            return answer.equalParts() == 1;
+        /** For the answer to {@link #aboutStrays}. */
+public static boolean showsNoStrays(final PeerAnswer answer) {
+return answer.result() instanceof PeerResult.Strays strays && strays.areNone();
         }
 
         @Override
@@ -190,21 +191,18 @@ public sealed interface PeerRequest {
      */
     record LookUpInCopy(List<PeerEntry> keys) implements PeerRequest {
 
-        /** The ballot up to which the peer holds every accept that it has acknowledged, or its successor. Older releases leave the field at 0. */
-        public static long floorIn(final PeerAnswer answer) {
-            return answer.equalParts();
-        }
+        
 
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
             return new PeerCall(
-                    from, false, false, 0, new byte[0], new byte[0], 0, List.copyOf(keys), false, null, true, history);
+                    from, false, false, 0, new byte[0], new byte[0], 0, List.copyOf(keys), false, null, true, history, null, null, 0);
         }
     }
 
     private static PeerCall aboutStore(
             final StoreRecord from, final boolean votes, final boolean fence, final ClusterHistory history) {
-        return new PeerCall(from, votes, fence, 0, new byte[0], new byte[0], 0, List.of(), false, null, false, history);
+        return new PeerCall(from, votes, fence, 0, new byte[0], new byte[0], 0, List.of(), false, null, false, history, null, null, 0);
     }
 
     private static PeerCall aboutRange(
@@ -227,7 +225,7 @@ public sealed interface PeerRequest {
                 false,
                 digests,
                 salvages,
-                history);
+                history, null, null, 0);
     }
 
     private static PeerCall aboutRanges(
@@ -276,6 +274,6 @@ public sealed interface PeerRequest {
                 null,
                 false,
                 history,
-                step);
+                step, null, 0);
     }
 }

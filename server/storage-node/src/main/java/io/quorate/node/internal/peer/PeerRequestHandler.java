@@ -1,5 +1,7 @@
 package io.quorate.node.internal.peer;
 
+import io.quorate.node.internal.message.PeerResult;
+import java.util.Objects;
 import io.quorate.node.HashTree;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
@@ -42,16 +44,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerRequestHandler {
 
-    /** The outcome of a request. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Result(boolean isServed, PageReader.Page page, long equalParts, long[] partDigests) {
-        static final Result REFUSED = new Result(false, PageReader.Page.NONE, 0);
-        static final Result DONE = new Result(true, PageReader.Page.NONE, 0);
-
-        Result(final boolean isServed, final PageReader.Page page, final long equalParts) {
-            this(isServed, page, equalParts, new long[0]);
-        }
-    }
+    private static final PeerResult REFUSED = new PeerResult.Refused();
+    private static final PeerResult DONE = new PeerResult.Done();
 
     private final LocalStore store;
     private final NodeRing nodeRing;
@@ -109,50 +103,21 @@ public final class PeerRequestHandler {
         }
         // In an older ring, this node may still acknowledge writes that the caller would miss.
         final boolean isSameEpoch = call.ringEpoch() == 0 || call.ringEpoch() == served.epoch;
-        final Result result = isTrusted && isSameEpoch ? serve(request, served) : Result.REFUSED;
-        if (result.page().isDamaged() && call.history() == null) {
-            throw new IllegalStateException(
-                    "a record is damaged, and the release of " + from.member() + " cannot skip it");
-        }
-        if (call.history() == null && hasAtomicRecords(result.page())) {
-            // An older release would store atomic records under other tokens, and purge promises too early.
-            throw new IllegalStateException("this cluster has atomic keys, which the release of " + from.member()
-                    + " cannot copy: upgrade that node");
-        }
         final boolean isAboutStores = request instanceof PeerRequest.Handshake || request instanceof PeerRequest.Fence;
-        // Read before the stores: a peer that learns of a settled history must get its initial members too.
+        final PeerResult ofKeys = !isAboutStores && isTrusted && isSameEpoch ? serve(request, served) : REFUSED;
+// Read before the stores: a peer that learns of a settled history must get its initial members too.
         final ClusterHistory own = history.get();
         return new PeerAnswer(
                 roster.self(),
                 standing,
                 identity.isNew(),
                 roster.phase() == Phase.VOTED,
-                remembered,
-                knowsAsker,
-                isAboutStores ? roster.others() : List.of(),
-                served.epoch,
-                result.isServed(),
-                result.page().entries(),
-                result.page().next(),
-                PeerAnswer.checksumOf(result.page().entries()),
-                result.equalParts(),
-                store.config().tombstoneGraceMs(),
-                result.page().isDamaged(),
-                served.state.fingerprintText(),
-                own,
-                store.wallMs(),
-                store.ballots().horizonMs(),
-                call.ranges() == null ? null : result.partDigests(),
-                rememberedMark,
-                isAboutStores
-                        ? served.state.nodes().stream()
-                                .map(NodeDescriptor::name)
-                                .toList()
-                        : List.of());
+                remembered, rememberedMark, knowsAsker, served.epoch, Objects.requireNonNullElse(served.state.fingerprintText(), ""), own,
+ store.config().tombstoneGraceMs(), store.ballots().horizonMs(), store.wallMs(), isAboutStores ? known(served) : ofKeys);
     }
 
-    private static boolean hasAtomicRecords(final PageReader.Page page) {
-        return page.entries().stream().anyMatch(entry -> AtomicNames.isReserved(entry.key(), 0, entry.key().length));
+    private PeerResult known(final ServedRing served) {
+        return new PeerResult.Known(roster.others(), served.state.nodes().stream().map(NodeDescriptor::name).toList());
     }
 
     /** Remembers the caller's store, and what it knows of the cluster. */
@@ -160,9 +125,7 @@ public final class PeerRequestHandler {
         final ClusterHistory theirs = call.history();
         // A node that was started without its peers must not take over their proposal: it would bootstrap a second
         // cluster with their ID.
-        if (theirs != null
-                && (theirs.isSettled()
-                        || nodeRing.served().hasMember(call.from().member()))) {
+        if (theirs.isSettled() || nodeRing.served().hasMember(call.from().member())) {
             if (theirs.isSettled()
                     && !history.isSettled()
                     && remembered != null
@@ -173,7 +136,7 @@ public final class PeerRequestHandler {
         }
         // This store has no ID and the caller has one. Only this store's own handshake can prove that they are of one
         // cluster.
-        final boolean isUnproven = theirs != null && theirs.isSettled() && !history.isSettled();
+        final boolean isUnproven = theirs.isSettled() && !history.isSettled();
         if (request instanceof PeerRequest.Fence) {
             roster.fence(call.from());
         } else if (request instanceof PeerRequest.Handshake handshake && handshake.votes() && !isUnproven) {
@@ -182,17 +145,17 @@ public final class PeerRequestHandler {
     }
 
     /** A store without an ID gives no records to a cluster that was bootstrapped with one: they cannot be that cluster's. */
-    private boolean maySalvage(final @Nullable ClusterHistory theirs) {
+    private boolean maySalvage(final ClusterHistory theirs) {
         final ClusterHistory own = history.get();
-        return theirs != null && (own.isSettled() ? own.id().equals(theirs.id()) : theirs.origin() != Origin.FOUNDED);
+        return own.isSettled() ? own.id().equals(theirs.id()) : theirs.origin() != Origin.FOUNDED;
     }
 
-    private Result serve(final PeerRequest request, final ServedRing served) {
+    private PeerResult serve(final PeerRequest request, final ServedRing served) {
         if (request instanceof PeerRequest.Page page) {
-            return new Result(true, new PageReader(store).read(page.range(), page.limitCount(), true), 0);
+            return resultOf(new PageReader(store).read(page.range(), page.limitCount(), true));
         }
         if (request instanceof PeerRequest.Comparison comparison) {
-            return compare(comparison.digests(), comparison.range());
+            return new PeerResult.EqualParts(matcher.matchKeys(comparison.range(), comparison.digests()));
         }
         if (request instanceof PeerRequest.Digests digests) {
             return digest(digests.ranges(), served);
@@ -205,23 +168,24 @@ public final class PeerRequestHandler {
                             newer.held(),
                             new FullShares(newer.ranges().fullShares()),
                             newer.limitCount());
-            return new Result(true, page, 0);
+            return resultOf(page);
         }
         if (request instanceof PeerRequest.PurgeAtomic purge) {
             return purgeAtomic(purge.step(), purge.records(), served);
         }
         if (request instanceof PeerRequest.LookUp lookUp) {
-            return isPulling(served) ? Result.REFUSED : lookUp(lookUp.keys());
+            return isPulling(served) ? REFUSED : held(lookUp(lookUp.keys()));
         }
         if (request instanceof PeerRequest.LookUpInCopy lookUp) {
             // Before the keys: a join that ends in between raises it.
             final long floor = history.floorAtVote();
-            return new Result(true, lookUp(lookUp.keys()).page(), floor);
+            final List<PeerEntry> held = lookUp(lookUp.keys());
+return new PeerResult.HeldInCopy(held, PeerResult.checksumOf(held), floor);
         }
         if (request instanceof PeerRequest.PurgeTombstones purge) {
-            return isPulling(served) ? Result.REFUSED : purge(purge.tombstones());
+            return isPulling(served) ? REFUSED : purge(purge.tombstones());
         }
-        return Result.DONE;
+        return DONE;
     }
 
     /** An import, or a page of an older ring, may still bring a deleted value. So such a node neither confirms nor purges tombstones. */
@@ -233,57 +197,53 @@ public final class PeerRequestHandler {
         return KeyDensity.of(store, served.state.nodes().size());
     }
 
-    private Result digest(final RangeQuery query, final ServedRing served) {
+    private PeerResult digest(final RangeQuery query, final ServedRing served) {
         final HashTree tree = query.byTree() ? store.engine().hashTree() : null;
         if (query.byTree() && tree == null) {
-            return Result.REFUSED;
+            return REFUSED;
         }
         final TokenRanges parts = TokenRanges.of(query).parts(query.partBits(), PartDigests.MAX_PARTS);
-        return new Result(true, PageReader.Page.NONE, 0, PartDigests.of(store, densityIn(served), parts, tree));
+        return new PeerResult.Digests(PartDigests.of(store, densityIn(served), parts, tree));
     }
 
-    private Result compare(final RangeDigests digests, final Range range) {
-        if (!digests.ofTree()) {
-            return new Result(true, PageReader.Page.NONE, matcher.matchKeys(range, digests));
-        }
-        final HashTree tree = store.engine().hashTree();
-        return tree == null
-                ? Result.REFUSED
-                : new Result(true, PageReader.Page.NONE, DigestMatcher.matchTree(tree, range, digests));
+    private static PeerResult resultOf(final PageReader.Page page) {
+        return new PeerResult.Page(page.entries(), PeerResult.checksumOf(page.entries()), page.next(), page.isDamaged());
     }
 
-    private Result lookUp(final List<PeerEntry> keys) {
+    private static PeerResult held(final List<PeerEntry> entries) {
+        return new PeerResult.Held(entries, PeerResult.checksumOf(entries));
+    }
+
+    private List<PeerEntry> lookUp(final List<PeerEntry> keys) {
         final List<PeerEntry> held = new ArrayList<>();
         store.lookUp(keys, held);
-        return new Result(true, new PageReader.Page(held, null, false), 0);
+        return held;
     }
 
-    private Result purge(final List<PeerEntry> tombstones) {
+    private PeerResult purge(final List<PeerEntry> tombstones) {
         final List<PeerEntry> old =
                 tombstones.stream().filter(key -> store.grace().isOverFor(key)).toList();
         history.notePurge(old, store.grace().isFinite());
         // No need to wait: the next purge finds those that are left.
         store.dropAll(old, tally -> {});
-        return Result.DONE;
+        return DONE;
     }
 
-    private Result purgeAtomic(final PurgeStep step, final List<PeerEntry> records, final ServedRing served) {
+    private PeerResult purgeAtomic(final PurgeStep step, final List<PeerEntry> records, final ServedRing served) {
         final PurgeSteps steps = new PurgeSteps(store);
         final long floor = history.get().confirmedFloor();
         switch (step) {
             case CONFIRM -> {
                 final List<PeerEntry> held = steps.confirm(records, floor);
                 if (held == null) {
-                    return Result.REFUSED;
+                    return REFUSED;
                 }
                 // A page in flight may be from an older ring.
-                final boolean hasNoStrays =
-                        records.isEmpty() && !isPulling(served) && strays.areNone(served.state, floor);
-                return new Result(true, new PageReader.Page(held, null, false), hasNoStrays ? 1 : 0);
+                return records.isEmpty() ? new PeerResult.Strays(!isPulling(served) && strays.areNone(served.state, floor)) : held(held);
             }
             case STORE -> steps.store(records, floor);
             case DROP -> steps.drop(records, floor, tally -> {});
         }
-        return Result.DONE;
+        return DONE;
     }
 }

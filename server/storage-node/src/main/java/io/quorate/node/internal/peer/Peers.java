@@ -68,14 +68,12 @@ public final class Peers {
     }
 
     /** Returns why the answer must not be used, or null. */
-    private @Nullable String merge(final @Nullable ClusterHistory theirs) {
+    private @Nullable String merge(final ClusterHistory theirs) {
         if (history.get().contradicts(theirs)) {
             return OTHER_CLUSTER;
         }
         try {
-            if (theirs != null) {
-                history.merge(theirs);
-            }
+            history.merge(theirs);
             return null;
         } catch (final UncheckedIOException e) {
             return "its answer cannot be written down here: " + e.getMessage();

@@ -16,39 +16,18 @@ import java.util.stream.Stream;
  */
 record PullTask(Range range, Step step) {
 
-    /**
-     * From coarse to fine: {@code TREE, LEAF, READ} between stores with a {@link HashTree}, otherwise {@code MANY, FEW,
-     * READ}.
-     */
+    /** From coarse to fine. */
     public enum Step {
-        TREE(0),
-        LEAF(4),
+        
         MANY(KeyDigest.MAX_KEYS),
         FEW(8),
         READ(0);
 
-        /** How many keys one digest stands for, if keys are scanned. */
+        /** How many keys one digest stands for. */
         final int keysPerDigest;
 
         Step(final int keysPerDigest) {
             this.keysPerDigest = keysPerDigest;
         }
-    }
-
-    /**
-     * The tasks that compare a range by hash trees. The edges of the range cut through leaves, so their keys are
-     * scanned.
-     */
-    static List<PullTask> byTree(final Range range) {
-        if (TreeLeaves.leafCount(range) == 0) {
-            return List.of(new PullTask(range, Step.MANY));
-        }
-        final Range leaves = TreeLeaves.cut(range, 1).get(0);
-        return Stream.of(
-                        new PullTask(new Range(range.start(), leaves.start()), Step.MANY),
-                        new PullTask(leaves, Step.TREE),
-                        new PullTask(new Range(leaves.end(), range.end()), Step.MANY))
-                .filter(task -> !Arrays.equals(task.range.start(), task.range.end()))
-                .toList();
     }
 }

@@ -30,22 +30,8 @@ public interface Puller {
         return Reserve.PART;
     }
 
-    default void store(final LocalStore store, final PeerEntry entry, final ReplySink sink) {
-        store.put(entry, reserve(), sink);
-    }
-
-    /** A repair counts and logs its writes itself. */
-    default boolean isRepair() {
-        return false;
-    }
-
-    /** A source does not answer, or has lost its vote or its store. */
+    /** A source does not answer, has lost its vote or its store, or its records cannot be stored. */
     void onFailure(String member, String problem);
-
-    /** The records of a source cannot be stored. */
-    default void onStoreRefuses(final String member, final String problem) {
-        onFailure(member, problem);
-    }
 
     /** Everything that a source can read has been pulled from it. */
     void onPulled(String member);

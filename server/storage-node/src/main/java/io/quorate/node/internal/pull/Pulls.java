@@ -47,7 +47,7 @@ public final class Pulls {
         final StorePull before = byMember.get(member);
         if (before == null || !before.isOf(source)) {
             ended.remove(member);
-            byMember.put(member, new StorePull(puller, store, peers, source, ranges, null, bytesPerSecond));
+            byMember.put(member, new StorePull(puller, store, peers, source, ranges, bytesPerSecond));
         }
     }
 

@@ -28,21 +28,7 @@ record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
     private static final Logger LOG = LoggerFactory.getLogger(RangeComparison.class);
     /** The source scans for about as long, and a client's request may have to wait for that processor. */
     private static final long MAX_SCAN_NS = 1_000_000;
-    /** If more than one in this many leaves differs, a scan of all of them takes fewer calls. */
-    private static final int SPARSE = 8;
-
-    static RangeComparison ofTree(final HashTree tree, final PullTask task) {
-        final List<Range> parts = TreeLeaves.cut(task.range(), RangeDigests.MAX_PARTS);
-        return new RangeComparison(
-                task,
-                parts,
-                new RangeDigests(
-                        new long[0],
-                        parts.stream()
-                                .mapToLong(part -> tree.digest(part.start(), part.end()))
-                                .toArray(),
-                        true));
-    }
+    
 
     /** Scans the first parts of a range. Returns null if this store has no key there, or cannot read them. */
     static @Nullable RangeComparison ofKeys(final LocalStore store, final LongSupplier clock, final PullTask task) {
@@ -74,7 +60,7 @@ record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
         final long[] bounds =
                 parts.stream().skip(1).mapToLong(Range::firstToken).toArray();
         final long[] values = digests.stream().mapToLong(KeyDigest::value).toArray();
-        return new RangeComparison(task, parts, new RangeDigests(bounds, values, false));
+        return new RangeComparison(task, parts, new RangeDigests(bounds, values));
     }
 
     /** The start of the next part: the first place of a token, and after the start of this part. */
@@ -95,27 +81,17 @@ record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
     }
 
     /** Whether a fine comparison has found differences in most parts. */
-    boolean mostlyDiffers(final PeerAnswer answer) {
-        return task.step() == Step.FEW && 2 * Long.bitCount(answer.equalParts()) < parts.size();
+    boolean mostlyDiffers(final long equalParts) {
+        return task.step() == Step.FEW && 2 * Long.bitCount(equalParts) < parts.size();
     }
 
     /** What is left of the task: the parts that differ, and what has not been compared. */
-    List<PullTask> leftAfter(final PeerAnswer answer) {
-        final int differingCount = parts.size() - Long.bitCount(answer.equalParts());
-        if (task.step() == Step.TREE
-                && (!answer.isServed() || (areLeaves() && differingCount > RangeDigests.MAX_PARTS / SPARSE))) {
-            return List.of(new PullTask(task.range(), Step.MANY));
-        }
-        final Step closer =
-                switch (task.step()) {
-                    case TREE -> areLeaves() ? Step.LEAF : Step.TREE;
-                    case MANY -> Step.FEW;
-                    case LEAF, FEW, READ -> Step.READ;
-                };
+    List<PullTask> leftAfter(final long equalParts) {
+        final Step closer = task.step() == Step.MANY ? Step.FEW : Step.READ;
         final List<PullTask> left = new ArrayList<>();
         boolean extendsRead = false;
         for (int i = 0; i < parts.size(); i++) {
-            final boolean differs = (answer.equalParts() & (1L << i)) == 0;
+            final boolean differs = (equalParts & (1L << i)) == 0;
             if (differs) {
                 final Range first = extendsRead ? left.remove(left.size() - 1).range() : parts.get(i);
                 left.add(new PullTask(new Range(first.start(), parts.get(i).end()), closer));
@@ -126,9 +102,5 @@ record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
             left.add(new PullTask(new Range(end(), task.range().end()), task.step()));
         }
         return left;
-    }
-
-    private boolean areLeaves() {
-        return TreeLeaves.leafCount(task.range()) == parts.size();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.node.internal.pull;
 
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.HashTree;
 import io.quorate.node.RingPlace;
 import io.quorate.node.internal.PeerNetwork;
@@ -34,8 +35,6 @@ import org.slf4j.LoggerFactory;
  * <p><b>Why nothing is missed.</b> Every token is either in a part whose digests were equal, or in a page that was stored whole. The peer has
  * read both after the comparison began, and the versions of a key only rise. Only what {@link FullShares} names is left out.
  *
- * <p><b>An older peer</b> takes these calls for others, and a peer can be downgraded between two calls. So only an answer that is marked as
- * understood counts. After any other, an {@link OlderPeerPull} starts over.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -79,7 +78,7 @@ public final class ReplicaComparison {
     private final ComparisonOwner owner;
     private final Throttle throttle;
     private final Deque<Task> tasks = new ArrayDeque<>();
-    private @Nullable OlderPeerPull fallback;
+    
     private int stepsInFlight;
     private int failedPages;
     private boolean isPeerDamaged;
@@ -113,9 +112,7 @@ public final class ReplicaComparison {
 
     public void stop() {
         hasEnded = true;
-        if (fallback != null) {
-            fallback.stop();
-        }
+        
     }
 
     private void compareAll(final TokenRanges ranges, final boolean byTree) {
@@ -186,7 +183,7 @@ public final class ReplicaComparison {
                 request,
                 answer -> {
                     try {
-                        if (!hasEnded && isUsable(answer, request)) {
+                        if (!hasEnded && isUsable(answer)) {
                             guarded(() -> onAnswer.accept(answer));
                         }
                     } finally {
@@ -199,21 +196,14 @@ public final class ReplicaComparison {
                 });
     }
 
-    /** If not, the comparison has ended, or goes on as the pull for an older peer. */
-    private boolean isUsable(final PeerAnswer answer, final PeerRequest request) {
+    /** If not, the comparison has ended. */
+    private boolean isUsable(final PeerAnswer answer) {
         if (answer.ringEpoch() != plan.epoch()) {
             end(() -> owner.onPeerUnfit("serves another ring"));
         } else if (!plan.source().isSameStore(answer.self()) || !answer.votes() || !answer.knowsAsker()) {
             end(() -> owner.onPeerUnfit("has no vote"));
-        } else if (answer.partDigests() == null && !(request instanceof PeerRequest.Handshake)) {
-            end(this::fallBack);
         }
         return !hasEnded;
-    }
-
-    private void fallBack() {
-        fallback = new OlderPeerPull(store, peers, plan, tally, owner);
-        fallback.begin();
     }
 
     // ---- digests
@@ -231,11 +221,11 @@ public final class ReplicaComparison {
         call(
                 request,
                 answer -> {
-                    final long[] theirs = Objects.requireNonNull(answer.partDigests());
+                    final long[] theirs = answer.result() instanceof PeerResult.Digests told ? told.ofParts() : new long[0];
                     final long bytes = asked.byteCount() + (long) Long.BYTES * theirs.length;
                     store.pulls().add(0, bytes);
                     final long answeredNs = peers.nowNs();
-                    if (answer.isServed()) {
+                    if (answer.result() instanceof PeerResult.Digests) {
                         compare(new Compare(asked, task.bits(), task.sizes()), theirs);
                     } else if (task.sizes().byTree() && plan.needsPeerTree()) {
                         end(owner::onPeerWithoutTree);
@@ -304,13 +294,14 @@ public final class ReplicaComparison {
         final InFlight.Group inFlight = store.pulls().pages().enter();
         call(
                 request,
-                page -> {
-                    final long bytes = asked.ranges().byteCount()
+                answer -> {
+final PeerResult.Page page = answer.result() instanceof PeerResult.Page told ? told : PeerResult.Page.EMPTY;
+final long bytes = asked.ranges().byteCount()
                             + PullCounts.bytesOf(own.entries())
                             + PullCounts.bytesOf(page.entries());
                     store.pulls().add(0, bytes);
                     final long costNs = Math.max(throttle.costOfBytes(bytes), Throttle.costOfComparing(tookNs));
-                    if (!page.isServed() || PeerAnswer.checksumOf(page.entries()) != page.checksum()) {
+                    if (!(answer.result() instanceof PeerResult.Page) || !page.isIntact()) {
                         retry(asked, beganNs, costNs, () -> owner.onPeerUnfit("sends damaged pages"));
                         return;
                     }
@@ -325,7 +316,7 @@ public final class ReplicaComparison {
 
     /** A page counts when all of it is durable. */
     private void onStored(
-            final Fetch asked, final PeerAnswer page, final StoreTally stored, final long beganNs, final long costNs) {
+            final Fetch asked, final PeerResult.Page page, final StoreTally stored, final long beganNs, final long costNs) {
         if (stored.refusedCount() > stored.damagedCount()) {
             final Runnable giveUp = () -> owner.onStoreRefuses(stored.whyRefused());
             if (stored.lacksSpace()) {

@@ -1,5 +1,6 @@
 package io.quorate.node.internal.pull;
 
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.HashTree;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.message.PeerAnswer;
@@ -55,7 +56,7 @@ public final class StorePull {
     private final LocalStore store;
     private final Peers peers;
     private final StoreRecord source;
-    private final @Nullable HashTree tree;
+    
     private final Throttle throttle;
     private final Deque<PullTask> tasks = new ArrayDeque<>();
     /** The steps in flight. After a broken connection a request may be in flight twice; only answers to these count. */
@@ -74,38 +75,27 @@ public final class StorePull {
     private final List<Range> gaps = new ArrayList<>();
 
     private long keyCount;
-    private long workNs;
+    
     private int loggedPercent;
     /** How often a page could not be stored. */
     private int refusedPages;
 
-    /**
-     * Prepares a pull.
-     *
-     * @param tree this store's tree, to compare by; null to compare digests of scans
-     */
-    public StorePull(
+    StorePull(
             final Puller puller,
             final LocalStore store,
             final Peers peers,
             final StoreRecord source,
             final List<Range> ranges,
-            final @Nullable HashTree tree,
+            
             final long bytesPerSecond) {
         this.puller = puller;
         this.store = store;
         this.peers = peers;
         this.source = source;
-        this.tree = tree;
+        
         this.throttle = new Throttle(bytesPerSecond, peers.nowNs());
         push(
-                tree == null
-                        ? forAllLanes(ranges).stream()
-                                .map(range -> new PullTask(range, Step.MANY))
-                                .toList()
-                        : ranges.stream()
-                                .flatMap(range -> PullTask.byTree(range).stream())
-                                .toList());
+                forAllLanes(ranges).stream().map(range -> new PullTask(range, Step.MANY)).toList());
         this.tokens = tokensLeft;
     }
 
@@ -130,11 +120,6 @@ public final class StorePull {
     /** The ranges that are missing, because they are damaged at the source. */
     public List<Range> gaps() {
         return gaps;
-    }
-
-    /** An estimate of the processor time that it has taken. */
-    long workNs() {
-        return workNs;
     }
 
     /** An estimate from the share of tokens that is done, because nobody has counted the keys. */
@@ -176,16 +161,14 @@ public final class StorePull {
             lane.begin();
         }
         if (lanes.isEmpty()) {
-            if (!puller.isRepair()) {
-                LOG.info("pulled {} keys from {}", keyCount, source.member());
-            }
+            LOG.info("pulled {} keys from {}", keyCount, source.member());
             puller.onPulled(source.member());
         }
     }
 
     private void reportProgress() {
         final int percent = percent();
-        if (keyCount > 0 && !puller.isRepair() && percent >= loggedPercent + PERCENT_PER_MESSAGE) {
+        if (keyCount > 0 && percent >= loggedPercent + PERCENT_PER_MESSAGE) {
             loggedPercent = percent;
             LOG.info("{} {}", store.config().selfName(), progress());
         }
@@ -209,12 +192,11 @@ public final class StorePull {
         void begin() {
             final RangeComparison comparison =
                     switch (task.step()) {
-                        case TREE -> RangeComparison.ofTree(Objects.requireNonNull(tree), task);
-                        case MANY, LEAF -> RangeComparison.ofKeys(store, peers::nowNs, task);
+                        case MANY -> RangeComparison.ofKeys(store, peers::nowNs, task);
                         case FEW -> mostlyDiffers ? null : RangeComparison.ofKeys(store, peers::nowNs, task);
                         case READ -> null;
                     };
-            workNs += Throttle.workOf(peers.nowNs() - beganNs);
+            
             if (comparison == null) {
                 read();
             } else {
@@ -258,8 +240,9 @@ public final class StorePull {
                     comparison.digests(),
                     puller.salvages());
             call(request, answer -> {
-                mostlyDiffers = comparison.mostlyDiffers(answer);
-                end(comparison.leftAfter(answer), costNs);
+                final long equalParts = answer.result() instanceof PeerResult.EqualParts equal ? equal.bits() : 0;
+mostlyDiffers = comparison.mostlyDiffers(equalParts);
+end(comparison.leftAfter(equalParts), costNs);
             });
         }
 
@@ -270,7 +253,7 @@ public final class StorePull {
                     new PeerRequest.Page(puller.epochOfSources(), task.range(), PAGE_KEYS, puller.salvages()),
                     answer -> {
                         try {
-                            onAnswer(answer, page -> onPage(page, inFlight));
+                            onAnswer(answer, usable -> onPage(pageIn(usable), inFlight));
                         } finally {
                             inFlight.leave();
                         }
@@ -281,10 +264,15 @@ public final class StorePull {
                     });
         }
 
-        private void onPage(final PeerAnswer page, final InFlight.Group inFlight) {
+        /** Only a salvage is refused by a source that is fit. That store has nothing of this cluster. */
+        private PeerResult.Page pageIn(final PeerAnswer answer) {
+            return answer.result() instanceof PeerResult.Page page ? page : PeerResult.Page.EMPTY;
+        }
+
+        private void onPage(final PeerResult.Page page, final InFlight.Group inFlight) {
             if (page.isDamaged()) {
                 skip(page.next());
-            } else if (PeerAnswer.checksumOf(page.entries()) == page.checksum()) {
+            } else if (page.isIntact()) {
                 storePage(page, inFlight);
             } else {
                 LOG.warn(
@@ -310,26 +298,19 @@ public final class StorePull {
         }
 
         /** A page counts when all of it is durable. */
-        private void storePage(final PeerAnswer page, final InFlight.Group inFlight) {
+        private void storePage(final PeerResult.Page page, final InFlight.Group inFlight) {
             final long bytes = PullCounts.bytesOf(page.entries());
             store.pulls().begin();
             inFlight.extend();
-            // A release without a history has only plain keys. Here, one with a reserved name would pass for an atomic
-            // one.
-            final List<PeerEntry> entries = page.history() != null
-                    ? page.entries()
-                    : page.entries().stream()
-                            .filter(entry -> !AtomicNames.isReserved(entry.key(), 0, entry.key().length))
-                            .toList();
-            StoreTally.run(entries, (entry, sink) -> puller.store(store, entry, sink), tally -> {
-                store.pulls().add(puller.isRepair() ? 0 : tally.changedCount(), bytes);
+            StoreTally.run(page.entries(), (entry, sink) -> store.put(entry, puller.reserve(), sink), tally -> {
+                store.pulls().add(tally.changedCount(), bytes);
                 store.pulls().end();
                 inFlight.leave();
                 peers.after(0, () -> onStored(page, bytes, tally));
             });
         }
 
-        private void onStored(final PeerAnswer page, final long bytes, final StoreTally tally) {
+        private void onStored(final PeerResult.Page page, final long bytes, final StoreTally tally) {
             if (!isWanted()) {
                 return;
             }
@@ -338,7 +319,7 @@ public final class StorePull {
             if (refusedCount == 0 || (refusedCount == tally.damagedCount() && puller.skipsDamaged(refusedCount))) {
                 keyCount += page.entries().size();
                 end(restFrom(page.next()), costNs);
-            } else if (++refusedPages % MAX_TRIES != 0 && !(puller.isRepair() && tally.lacksSpace())) {
+            } else if (++refusedPages % MAX_TRIES != 0 ) {
                 end(List.of(task), Math.max(costNs, RETRY_NS));
             } else {
                 LOG.warn(
@@ -346,7 +327,7 @@ public final class StorePull {
                         refusedCount,
                         page.entries().size(),
                         source.member());
-                puller.onStoreRefuses(
+                puller.onFailure(
                         source.member(),
                         tally.damagedCount() > 0
                                 ? "records of this node are damaged: start it on an empty directory"

@@ -82,11 +82,9 @@ public final class CurrentRing {
         return snapshot.epoch();
     }
 
-    /** Whether a peer places keys as this node does. Older releases report only their epoch. */
+    /** Whether a peer places keys as this node does.  */
     public boolean isSameAs(final PeerAnswer answer) {
-        return answer.fingerprint() == null
-                ? answer.ringEpoch() == epoch()
-                : answer.fingerprint().equals(state.fingerprintText());
+        return answer.fingerprint().equals(state.fingerprintText());
     }
 
     /** Whether a change of members is under way. */

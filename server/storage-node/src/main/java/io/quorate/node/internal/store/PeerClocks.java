@@ -60,11 +60,7 @@ public final class PeerClocks {
 
     /** Takes the clock in an answer; 0 if its release tells none. */
     public synchronized void heard(final String member, final long wallMs, final long askedNs) {
-        if (wallMs == 0) {
-            leadsMs.remove(member);
-        } else {
-            leadsMs.put(member, wallMs - TimeUnit.NANOSECONDS.toMillis(askedNs - startNs));
-        }
+        leadsMs.put(member, wallMs - TimeUnit.NANOSECONDS.toMillis(askedNs - startNs));
         update();
     }
 

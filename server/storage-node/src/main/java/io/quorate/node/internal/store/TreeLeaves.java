@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /** Which leaves of a {@code HashTree} cover which tokens. */
 public final class TreeLeaves {
 
-    /** Three levels of {@link RangeDigests#MAX_PARTS}. */
+    /** All nodes must have the same, since they compare the digests of leaves. */
     private static final int LEAF_BITS = 18;
 
     public static final int COUNT = 1 << LEAF_BITS;
@@ -21,21 +21,6 @@ public final class TreeLeaves {
 
     public static int leafOf(final long token) {
         return (int) (token >>> TOKEN_BITS);
-    }
-
-    /** How many whole leaves a range has. */
-    public static int leafCount(final Range range) {
-        return Math.max(0, endLeaf(range) - firstLeaf(range));
-    }
-
-    /** Cuts the whole leaves of a range into parts of about the same size. */
-    public static List<Range> cut(final Range range, final int maxParts) {
-        final int first = firstLeaf(range);
-        final int size = leafCount(range);
-        final int count = Math.min(maxParts, size);
-        return IntStream.range(0, count)
-                .mapToObj(i -> new Range(placeOf(first + size * i / count), placeOf(first + size * (i + 1) / count)))
-                .toList();
     }
 
     public static int firstLeaf(final Range range) {
@@ -59,9 +44,5 @@ public final class TreeLeaves {
     /** It wraps around to 0 for {@link #COUNT}. */
     static long firstTokenOf(final int leaf) {
         return (long) leaf << TOKEN_BITS;
-    }
-
-    private static byte[] placeOf(final int leaf) {
-        return leaf == COUNT ? Range.ALL.end() : RingPlace.of(firstTokenOf(leaf));
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.node.internal.sync;
 
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.message.PeerAnswer;
@@ -145,7 +146,7 @@ final class PurgedValues {
 
         @Override
         public boolean trusts(final PeerAnswer answer) {
-            final long told = PeerRequest.LookUpInCopy.floorIn(answer);
+            final long told = answer.result() instanceof PeerResult.HeldInCopy held ? held.floor() : 0;
             // An earlier copy lacks what a restore has brought since, whose ballots may be below its floor.
             final boolean isLater = Long.compareUnsigned(told, history.floorAtVote()) > 0;
             floor = isLater && answer.ringEpoch() == placed.epoch() && ring.isSameAs(answer) && isOfThisRing(told)

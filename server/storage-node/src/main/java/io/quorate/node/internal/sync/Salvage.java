@@ -30,8 +30,7 @@ final class Salvage extends JoinPuller {
             return true;
         }
         for (final PeerAnswer answer : answers) {
-            // An older release serves pages only while it votes, and then the join has read it already.
-            if (answer.history() != null && members.add(answer.member())) {
+            if (members.add(answer.member())) {
                 pulls.add(answer.self(), ranges.get());
             }
         }

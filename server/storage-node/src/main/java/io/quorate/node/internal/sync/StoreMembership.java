@@ -83,7 +83,7 @@ final class StoreMembership {
         final HistoryRecord record = record();
         final PeerAnswer better = record.history().isSettled() ? null : answers.betterCluster();
         if (better != null) {
-            identity.choose(Objects.requireNonNull(better.history()), PeerAnswers.storesOf(better));
+            identity.choose(better.history(), PeerAnswers.storesOf(better));
             return true;
         }
         if (record.history().isSettled()
@@ -129,12 +129,10 @@ final class StoreMembership {
                         tried);
     }
 
-    /** Bootstraps the cluster with the stores that have answered. It gets an ID only if all of them can keep one. */
+    /** Bootstraps the cluster with the stores that have answered.  */
     void bootstrap(final UUID proposal) {
         roster.learn(answers.all().stream().map(PeerAnswer::self).toList());
-        if (answers.allHaveAHistory()) {
-            history.settle(proposal, ClusterHistory.Origin.FOUNDED);
-        }
+        history.settle(proposal, ClusterHistory.Origin.FOUNDED);
     }
 
     /** Gives an ID to a cluster that an older release has bootstrapped, once all members agree. Returns whether it did. */
@@ -143,7 +141,7 @@ final class StoreMembership {
         return !history.isSettled()
                 && mergeRecord()
                 && answers.areComplete()
-                && answers.allHaveAHistory()
+                
                 && answers.allPropose(proposal)
                 && history.settle(proposal, ClusterHistory.Origin.UPGRADED);
     }

@@ -405,7 +405,7 @@ public final class SyncMachine {
         if (!answers.allPropose(proposal) || !(answers.areAllNew() || isLossAccepted())) {
             return stay();
         }
-        if (membership.hasSource() && !isBootstrapTried && answers.allHaveAHistory()) {
+        if (membership.hasSource() && !isBootstrapTried ) {
             return to(BOOTSTRAPPING);
         }
         membership.bootstrap(proposal);
@@ -515,18 +515,7 @@ public final class SyncMachine {
         // Atomic keys reach a majority, whatever W is.
         final boolean hasAtomicWitnesses =
                 history.get().confirmedFloor() != 0 && ring.snapshot().replicaCount() > 1;
-        return hasOldRecords && knownPurges().purgedUpTo() != 0 && (hasAtomicWitnesses || !join.mayLackSingleCopies());
-    }
-
-    /** Older releases do not record their purges, so assume that they have purged all that their grace allows. */
-    private ClusterHistory knownPurges() {
-        ClusterHistory known = history.get();
-        for (final PeerAnswer answer : answers.all()) {
-            if (answer.history() == null) {
-                known = known.withPurge(store.grace().purgeLimitOf(answer.tombstoneGraceMs()));
-            }
-        }
-        return known;
+        return hasOldRecords && history.get().purgedUpTo() != 0 && (hasAtomicWitnesses || !join.mayLackSingleCopies());
     }
 
     private void enterDiscarding() {
@@ -538,8 +527,8 @@ public final class SyncMachine {
                 peers,
                 ring,
                 join.coverage(),
-                knownPurges().purgedUpTo(),
-                join.mayLackSingleCopies() ? 0 : knownPurges().plainPurgedUpTo(),
+                history.get().purgedUpTo(),
+                join.mayLackSingleCopies() ? 0 : history.get().plainPurgedUpTo(),
                 !history.predatesALoss(),
                 events);
         staleRecords.begin();

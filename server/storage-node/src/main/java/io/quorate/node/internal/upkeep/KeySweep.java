@@ -1,5 +1,6 @@
 package io.quorate.node.internal.upkeep;
 
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.RingPlace;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
@@ -202,11 +203,11 @@ public final class KeySweep {
                     if (isStopped) {
                         return;
                     }
-                    if (!answer.isServed() || PeerAnswer.checksumOf(answer.entries()) != answer.checksum()) {
+                    if (!(answer.result() instanceof PeerResult.Records told) || !told.isIntact()) {
                         retry(member, answer);
                     } else if (rules.trusts(answer)) {
                         final Map<ByteBuffer, PeerEntry> held = new TreeMap<>();
-                        answer.entries().forEach(entry -> held.put(ByteBuffer.wrap(entry.key()), entry));
+                        told.entries().forEach(entry -> held.put(ByteBuffer.wrap(entry.key()), entry));
                         keys.removeIf(
                                 own -> !rules.confirms(own, held.get(ByteBuffer.wrap(own.key())), member, slot()));
                         ask(keys, next, members);

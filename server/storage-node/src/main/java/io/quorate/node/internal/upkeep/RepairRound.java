@@ -21,6 +21,14 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 final class RepairRound implements ComparisonOwner {
+    enum Kind {
+        /** Runs about once a minute, and gives way to a repair. */
+        COMPARISON,
+        /** Operators can ask for its result, and the sweep of tombstones follows it. */
+        REPAIR
+    }
+
+    private final Kind kind;
     private final LocalStore store;
     private final Peers peers;
     private final long epoch;
@@ -42,14 +50,14 @@ final class RepairRound implements ComparisonOwner {
     private int comparedCount;
 
     /** {@code planFor} yields null for a member whose store is not known. */
-    RepairRound(
-            final LocalStore store,
+    RepairRound(final Kind kind, final LocalStore store,
             final Peers peers,
             final long epoch,
             final List<String> members,
             final Function<String, ReplicaComparison.@Nullable Plan> planFor,
             final Consumer<RepairRound> onEnd) {
-        this.store = store;
+        this.kind = kind;
+this.store = store;
         this.peers = peers;
         this.epoch = epoch;
         this.planFor = planFor;
@@ -141,7 +149,11 @@ final class RepairRound implements ComparisonOwner {
         return peerCount > 0 && comparedCount == 0;
     }
 
-    Map<String, String> skipped() {
+    boolean isRepair() {
+return kind == Kind.REPAIR;
+}
+
+Map<String, String> skipped() {
         return skipped;
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.node.internal.upkeep;
 
+import io.quorate.node.internal.upkeep.RepairRound.Kind;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreRoster;
@@ -107,9 +108,9 @@ final class ReplicaRepair {
 
     /** Starts a repair, unless one is running or members are changing. A running comparison gives way, and a sweep goes on. */
     void beginNow(final RepairScope scope) {
-        if (!state.isRunning() && !ring.isChanging()) {
+        if ((round == null || !round.isRepair()) && !ring.isChanging()) {
             stopComparing();
-            run(scope, true);
+            run(scope, Kind.REPAIR);
         }
     }
 
@@ -168,26 +169,27 @@ final class ReplicaRepair {
             schedule(CALM_NS);
         } else {
             postponedNs = 0;
-            run(RepairScope.DEFAULT, !purge.isRunning() && peers.nowNs() - dueNs >= 0);
+            final boolean isRepairDue = !purge.isRunning() && peers.nowNs() - dueNs >= 0;
+run(RepairScope.DEFAULT, isRepairDue ? Kind.REPAIR : Kind.COMPARISON);
         }
     }
 
-    private void run(final RepairScope scope, final boolean isRepair) {
-        setRunning(isRepair);
-        final RepairRound next = new RepairRound(
+    private void run(final RepairScope scope, final Kind kind) {
+setRunning(kind == Kind.REPAIR);
+        final RepairRound next = new RepairRound(kind,
                 store,
                 peers,
                 ring.epoch(),
                 ring.others().stream()
                         .filter(member -> !sharedWith(member, scope).isEmpty())
                         .toList(),
-                member -> planFor(member, scope),
+                member -> planFor(member, scope, kind),
                 ended -> onEnd(ended, scope));
         round = next;
         next.begin();
     }
 
-    private ReplicaComparison.@Nullable Plan planFor(final String member, final RepairScope scope) {
+    private ReplicaComparison.@Nullable Plan planFor(final String member, final RepairScope scope, final Kind kind) {
         final StoreRecord source = roster.of(member);
         return source == null || nodeRing.standing() != Standing.VOTES
                 ? null
@@ -196,7 +198,7 @@ final class ReplicaRepair {
                         ring.epoch(),
                         sharedWith(member, scope),
                         scope.readsAll() ? null : store.engine().hashTree(),
-                        !state.isRunning() && isStoreLarge(),
+                        kind == Kind.COMPARISON && isStoreLarge(),
                         KeyDensity.of(store, ring.snapshot().nodeCount()),
                         options.bytesPerSecond());
     }
@@ -212,7 +214,7 @@ final class ReplicaRepair {
     private void onEnd(final RepairRound ended, final RepairScope scope) {
         round = null;
         log(ended);
-        final boolean isRepair = state.isRunning();
+        final boolean isRepair = ended.isRepair();
         if (isRepair) {
             report(ended, scope);
         }
@@ -251,7 +253,7 @@ final class ReplicaRepair {
 
     private void log(final RepairRound ended) {
         ended.skipped().forEach((member, problem) -> {
-            if (state.isRunning() || !lastSkipped.containsKey(member)) {
+            if (ended.isRepair() || !lastSkipped.containsKey(member)) {
                 LOG.warn("the repair skips {}: {}", member, problem);
             }
         });

@@ -178,9 +178,7 @@ final class TombstonePurge implements KeySweep.Rules {
                     "deleted keys keep their space, because {} has another tombstone grace: give all nodes the same",
                     answer.self().member());
         }
-        // A release without a horizon does not record the limit with which it has voted.
-        final ClusterHistory theirs = answer.atomicHorizonMs() == 0 ? null : answer.history();
-        storedLimit = PurgeLimits.min(storedLimit, theirs == null ? 0 : theirs.purgedUpTo());
+        storedLimit = PurgeLimits.min(storedLimit, answer.history().purgedUpTo());
         // Without a ring's source, members of one epoch may have been given different lists.
         return isSame && ring.isSameAs(answer);
     }

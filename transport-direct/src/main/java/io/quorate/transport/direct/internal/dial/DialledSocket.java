@@ -19,8 +19,7 @@ import org.slf4j.LoggerFactory;
 public record DialledSocket(
         SocketChannel channel, Wire wire, PacketReader packets, Welcome welcome, int credentialChanges) {
 
-    /** Keeps its released name, which users may have configured. */
-    private static final Logger LOG = LoggerFactory.getLogger("io.quorate.transport.direct.internal.dial.Greeted");
+    private static final Logger LOG = LoggerFactory.getLogger(DialledSocket.class);
 
     /** Makes the node close its end. Unlike a close, this needs no help from the socket's selector. */
     public void hangUp() {

@@ -121,7 +121,7 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
                 || call.purgeStep() != null;
         ReplicaGrpc.newStub(channel)
                 .withDeadlineAfter(readsKeys ? PAGE_TIMEOUT_NS : TIMEOUT_NS, TimeUnit.NANOSECONDS)
-                .scan(StoreMessages.of(call), new Answer(member, channel, callback, mayBeStale ? call : null));
+                .scan(StoreMessages.of(call), new Answer(member, channel, callback, call, mayBeStale));
     }
 
     /** Returns null after it has told why there is none. */
@@ -208,18 +208,20 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         private final String member;
         private final ManagedChannel channel;
         private final Callback callback;
-        private final @Nullable PeerCall again;
+        private final PeerCall call;
+private final boolean mayBeStale;
         private @Nullable ScanResponse response;
 
         Answer(
                 final String member,
                 final ManagedChannel channel,
                 final Callback callback,
-                final @Nullable PeerCall again) {
+                final PeerCall call, final boolean mayBeStale) {
             this.member = member;
             this.channel = channel;
             this.callback = callback;
-            this.again = again;
+            this.call = call;
+this.mayBeStale = mayBeStale;
         }
 
         @Override
@@ -232,8 +234,8 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
             final Status status = Status.fromThrowable(thrown);
             after(0, () -> {
                 drop(member, channel);
-                if (again != null && status.getCode() == Status.Code.UNAVAILABLE) {
-                    start(member, again, callback, false);
+                if (mayBeStale && status.getCode() == Status.Code.UNAVAILABLE) {
+                    start(member, call, callback, false);
                 } else {
                     callback.onFailure(Causes.ofHandshake(status));
                 }
@@ -270,7 +272,7 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         private void deliver(final ScanResponse taken) {
             final PeerAnswer answer;
             try {
-                answer = StoreMessages.of(taken);
+                answer = StoreMessages.of(call, taken);
             } catch (final IllegalArgumentException | OutOfMemoryError e) {
                 drop(member, channel);
                 callback.onFailure(String.valueOf(e.getMessage()));

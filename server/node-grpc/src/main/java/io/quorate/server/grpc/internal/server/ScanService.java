@@ -1,5 +1,6 @@
 package io.quorate.server.grpc.internal.server;
 
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.StoreSync;
 import java.util.Objects;
 import io.grpc.Grpc;
@@ -129,7 +130,8 @@ public final class ScanService implements AutoCloseable {
 
     private ScanResponse page(final ScanRequest request) {
         if (request.hasFrom()) {
-            return StoreMessages.of(NodeParts.of(node).answer(StoreMessages.of(request)))
+            final PeerCall call = StoreMessages.of(request);
+return StoreMessages.of(call, NodeParts.of(node).answer(call))
                     .setNode(ReplicaMethods.infoOf(node))
                     .build();
         }

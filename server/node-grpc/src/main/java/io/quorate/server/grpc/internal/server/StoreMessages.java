@@ -1,5 +1,7 @@
 package io.quorate.server.grpc.internal.server;
 
+import io.quorate.node.internal.message.PeerResult;
+import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.internal.files.ReleaseNumber;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -100,11 +102,7 @@ public final class StoreMessages {
                 .setForget(call.forgets())
                 .setSalvage(call.salvages())
                 .setRelease(ReleaseNumber.CURRENT)
-.setWriteMark(call.writeMark());
-        final ClusterHistory history = call.history();
-        if (history != null) {
-            out.setHistory(of(history));
-        }
+.setWriteMark(call.writeMark()).setHistory(of(call.history()));
         final PurgeStep step = call.purgeStep();
         if (step != null) {
             out.setPurgeStep(
@@ -119,8 +117,7 @@ public final class StoreMessages {
         if (digests != null) {
             Arrays.stream(digests.bounds()).forEach(out::addDigestBounds);
             Arrays.stream(digests.digests()).forEach(out::addDigests);
-            out.setDigestsOfTree(digests.ofTree());
-        }
+            }
         final RangeQuery ranges = call.ranges();
         if (ranges != null) {
             final io.quorate.proto.v1.RangeQuery.Builder query = out.getRangesBuilder()
@@ -151,10 +148,9 @@ public final class StoreMessages {
                                         .toArray(),
                                 request.getDigestsList().stream()
                                         .mapToLong(Long::longValue)
-                                        .toArray(),
-                                request.getDigestsOfTree()),
+                                        .toArray()),
                 request.getSalvage(),
-                request.hasHistory() ? of(request.getHistory()) : null,
+                of(request.getHistory()),
                 switch (request.getPurgeStep()) {
                     case PURGE_STEP_CONFIRM -> PurgeStep.CONFIRM;
                     case PURGE_STEP_STORE -> PurgeStep.STORE;
@@ -177,75 +173,111 @@ public final class StoreMessages {
         return digests;
     }
 
-    public static ScanResponse.Builder of(final PeerAnswer answer) {
-        final PeerInfo.Builder peer = PeerInfo.newBuilder()
+    public static ScanResponse.Builder of(final PeerCall call, final PeerAnswer answer) {
+        final ScanResponse.Builder out = ScanResponse.newBuilder();
+        final PeerInfo.Builder peer = out.getPeerBuilder()
+                .setRelease(ReleaseNumber.CURRENT)
                 .setSelf(RosterMessages.of(answer.self()))
                 .setStanding(RosterMessages.of(answer.standing()))
                 .setIsNew(answer.isNew())
                 .setHasVoted(answer.hasVoted())
+                .setRememberedMark(answer.rememberedMark())
                 .setKnowsAsker(answer.knowsAsker())
                 .setRingEpoch(answer.ringEpoch())
-                .setChecksum(answer.checksum())
-                .setEqualParts(answer.equalParts())
+                .setFingerprint(answer.fingerprint())
+                .setHistory(of(answer.history()))
                 .setTombstoneGraceMs(answer.tombstoneGraceMs())
-                .setDamaged(answer.isDamaged())
-                .setFingerprint(Objects.requireNonNullElse(answer.fingerprint(), ""))
-                .setWallMs(answer.wallMs())
                 .setAtomicHorizonMs(answer.atomicHorizonMs())
-                .setRememberedMark(answer.rememberedMark())
-                .addAllMembers(answer.members())
-.setRelease(ReleaseNumber.CURRENT)
-                .setHelp(answer.isHelp());
-        final ClusterHistory history = answer.history();
-        if (history != null) {
-            peer.setHistory(of(history));
-        }
-        final long[] digests = answer.partDigests();
-        if (digests != null) {
-            final PartDigests.Builder told = PartDigests.newBuilder();
-            Arrays.stream(digests).forEach(told::addDigests);
-            peer.setPartDigests(told);
-        }
+                .setWallMs(answer.wallMs());
         final StoreRecord remembered = answer.remembered();
         if (remembered != null) {
             peer.setRemembered(RosterMessages.of(remembered));
         }
-        answer.stores().forEach(store -> peer.addStores(RosterMessages.of(store)));
-        final ScanResponse.Builder out = ScanResponse.newBuilder().setPeer(peer);
-        answer.entries().forEach(entry -> out.addEntries(of(entry)));
-        final byte[] next = answer.next();
-        return next == null ? out : out.setNextKey(ByteString.copyFrom(next));
+        final PeerResult result = answer.result();
+        // 0.9.0 also reads this flag of a handshake, and takes an answer about ranges only with the field for their digests.
+        peer.setHelp(result instanceof PeerResult.Known ? answer.votes() && answer.knowsAsker() : !(result instanceof PeerResult.Refused));
+        if (call.ranges() != null) {
+            peer.setPartDigests(PartDigests.getDefaultInstance());
+        }
+        write(result, out, peer);
+        return out;
     }
 
-    public static PeerAnswer of(final ScanResponse response) {
-        if (!response.hasPeer()) {
+    private static void write(final PeerResult result, final ScanResponse.Builder out, final PeerInfo.Builder peer) {
+        if (result instanceof PeerResult.Records records) {
+            records.entries().forEach(entry -> out.addEntries(of(entry)));
+            peer.setChecksum(records.checksum());
+        }
+        if (result instanceof PeerResult.Known known) {
+            known.stores().forEach(store -> peer.addStores(RosterMessages.of(store)));
+            peer.addAllMembers(known.members());
+        } else if (result instanceof PeerResult.Page page) {
+            final byte[] next = page.next();
+            out.setNextKey(next == null ? ByteString.EMPTY : ByteString.copyFrom(next));
+            peer.setDamaged(page.isDamaged());
+        } else if (result instanceof PeerResult.Digests digests) {
+            Arrays.stream(digests.ofParts()).forEach(peer.getPartDigestsBuilder()::addDigests);
+        } else if (result instanceof PeerResult.EqualParts equal) {
+            peer.setEqualParts(equal.bits());
+        } else if (result instanceof PeerResult.HeldInCopy held) {
+            peer.setEqualParts(held.floor());
+        } else if (result instanceof PeerResult.Strays strays) {
+            peer.setEqualParts(strays.areNone() ? 1 : 0);
+        }
+    }
+
+    /** The answer to a call, which decides what the fields of the response mean. */
+    public static PeerAnswer of(final PeerCall call, final ScanResponse response) {
+        final PeerInfo peer = response.getPeer();
+        if (!peer.hasHistory()) {
             throw new IllegalArgumentException(ReleaseNumber.upgradeAdvice(ReleaseNumber.UNKNOWN));
         }
-        final PeerInfo peer = response.getPeer();
-        final @Nullable StoreRecord remembered = peer.hasRemembered() ? RosterMessages.of(peer.getRemembered()) : null;
+        if (call.ranges() != null && !peer.hasPartDigests()) {
+            throw new IllegalArgumentException("does not understand comparisons: upgrade it to 0.9.0 first");
+        }
         return new PeerAnswer(
                 RosterMessages.of(peer.getSelf()),
                 RosterMessages.of(peer.getStanding()),
                 peer.getIsNew(),
                 peer.getHasVoted(),
-                remembered,
-                peer.getKnowsAsker(),
-                peer.getStoresList().stream().map(RosterMessages::of).toList(),
-                peer.getRingEpoch(),
-                peer.getHelp(),
-                response.getEntriesList().stream().map(StoreMessages::of).toList(),
-                response.getNextKey().isEmpty() ? null : response.getNextKey().toByteArray(),
-                peer.getChecksum(),
-                peer.getEqualParts(),
-                peer.getTombstoneGraceMs(),
-                peer.getDamaged(),
-                peer.getFingerprint().isEmpty() ? null : peer.getFingerprint(),
-                peer.hasHistory() ? of(peer.getHistory()) : null,
-                peer.getWallMs(),
-                peer.getAtomicHorizonMs(),
-                peer.hasPartDigests() ? of(peer.getPartDigests()) : null,
+                peer.hasRemembered() ? RosterMessages.of(peer.getRemembered()) : null,
                 peer.getRememberedMark(),
-                List.copyOf(peer.getMembersList()));
+                peer.getKnowsAsker(),
+                peer.getRingEpoch(),
+                peer.getFingerprint(),
+                of(peer.getHistory()),
+                peer.getTombstoneGraceMs(),
+                peer.getAtomicHorizonMs(),
+                peer.getWallMs(),
+                resultOf(PeerRequest.of(call), response));
+    }
+
+    private static PeerResult resultOf(final PeerRequest request, final ScanResponse response) {
+        final PeerInfo peer = response.getPeer();
+        if (request instanceof PeerRequest.Handshake || request instanceof PeerRequest.Fence) {
+            return new PeerResult.Known(peer.getStoresList().stream().map(RosterMessages::of).toList(), List.copyOf(peer.getMembersList()));
+        }
+        if (!peer.getHelp()) {
+            return new PeerResult.Refused();
+        }
+        if (request instanceof PeerRequest.Comparison) {
+            return new PeerResult.EqualParts(peer.getEqualParts());
+        }
+        if (request instanceof PeerRequest.Digests) {
+            return new PeerResult.Digests(of(peer.getPartDigests()));
+        }
+        final List<PeerEntry> entries = response.getEntriesList().stream().map(StoreMessages::of).toList();
+        if (request instanceof PeerRequest.Page || request instanceof PeerRequest.NewerRecords) {
+            final ByteString next = response.getNextKey();
+            return new PeerResult.Page(entries, peer.getChecksum(), next.isEmpty() ? null : next.toByteArray(), peer.getDamaged());
+        }
+        if (request instanceof PeerRequest.LookUpInCopy) {
+            return new PeerResult.HeldInCopy(entries, peer.getChecksum(), peer.getEqualParts());
+        }
+        if (request instanceof PeerRequest.PurgeAtomic purge && purge.step() == PurgeStep.CONFIRM) {
+            return purge.records().isEmpty() ? new PeerResult.Strays(peer.getEqualParts() == 1) : new PeerResult.Held(entries, peer.getChecksum());
+        }
+        return request instanceof PeerRequest.LookUp ? new PeerResult.Held(entries, peer.getChecksum()) : new PeerResult.Done();
     }
 
     public static RepairedRange of(final RepairScope scope) {
