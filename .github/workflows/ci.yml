@@ -41,7 +41,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [quick, timed, loops, allocation, tests, peaks, grpc, upgrades, races, compatibility, spring, packaging, publishing, lint]
+        stage: [quick, timed, loops, allocation, tests, peaks, grpc, races, compatibility, spring, packaging, publishing, lint]
     uses: ./.github/workflows/script.yml
     with:
       name: ${{ matrix.stage }}

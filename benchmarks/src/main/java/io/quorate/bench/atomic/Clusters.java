@@ -68,8 +68,8 @@ final class Clusters implements AutoCloseable {
     }
 
     EtcdClient newEtcdClient(final TargetServer members) throws IOException, InterruptedException {
-        final EtcdClient client =
-                new EtcdClient(new EtcdOptions(members.addresses(), null, null, null), (server, isConnected) -> {});
+        final EtcdClient client = new EtcdClient(
+                new EtcdOptions(members.addresses(), null, null, null, null), (server, isConnected) -> {});
         closers.push(client::close);
         try {
             client.connect(TIMEOUT);

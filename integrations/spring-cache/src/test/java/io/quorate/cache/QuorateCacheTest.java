@@ -1,6 +1,5 @@
 package io.quorate.cache;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -14,6 +13,7 @@ import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.node.MemoryEngine;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.SplitReads;

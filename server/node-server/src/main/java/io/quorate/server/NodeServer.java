@@ -1,6 +1,5 @@
 package io.quorate.server;
 
-import io.quorate.node.internal.NodeParts;
 import io.quorate.internal.net.FreePorts;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.MemoryEngine;
@@ -157,9 +156,7 @@ public final class NodeServer implements AutoCloseable {
         if (whyNoAtomicKeys != null) {
             node.refuseAtomicKeys(whyNoAtomicKeys);
         }
-        if (!settings.shortSets()) {
-            NodeParts.of(node).refuseShortSets();
-        }
+
         settings.limitAtomicRecords(node);
         sync.onAdvice(settings.onWaiting());
         NodeWarmup.once(config.placement(), settings.warmup());

@@ -43,7 +43,7 @@ public final class NodeServerBuilder {
     private int maxValueBytes = NodeConfig.DEFAULT_MAX_VALUE_BYTES;
     private boolean allowDataLoss;
     private boolean atomicKeys;
-    private boolean shortSets = true;
+
     private SyncOptions syncOptions = SyncOptions.DEFAULT;
     private @Nullable Duration tombstoneGrace;
     private Consumer<GrpcNodeServerOptions.Builder> grpc = options -> {};
@@ -258,18 +258,6 @@ public final class NodeServerBuilder {
     }
 
     /**
-     * Whether clients may {@code set} an atomic key without a prepare, once all members allow it. Turn it off on all nodes before one
-     * of release 5 or earlier joins them. Default: true.
-     *
-     * @param value false makes every set take two round trips
-     * @return this builder
-     */
-    public NodeServerBuilder shortSets(final boolean value) {
-        shortSets = value;
-        return this;
-    }
-
-    /**
      * Sets how the node pulls missing data and repairs its keys. Default: {@link SyncOptions#DEFAULT}.
      *
      * @param value the options
@@ -411,7 +399,6 @@ public final class NodeServerBuilder {
                 maxValueBytes,
                 allowDataLoss,
                 atomicKeys,
-                shortSets,
                 syncOptions,
                 tombstoneGrace,
                 grpc,

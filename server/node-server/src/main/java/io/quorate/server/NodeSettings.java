@@ -1,12 +1,12 @@
 package io.quorate.server;
 
-import io.quorate.node.internal.NodeParts;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.internal.HostPort;
@@ -49,7 +49,7 @@ record NodeSettings(
         int maxValueBytes,
         boolean allowDataLoss,
         boolean atomicKeys,
-        boolean shortSets,
+
         SyncOptions syncOptions,
         @Nullable Duration tombstoneGrace,
         Consumer<GrpcNodeServerOptions.Builder> grpc,
@@ -261,7 +261,7 @@ record NodeSettings(
         if (sync.equals(SyncMode.ALWAYS) && (tombstoneGrace == null || !tombstoneGrace.isZero())) {
             NodeParts.of(node).setAtomicHorizonMs(ATOMIC_HORIZON.toMillis());
         }
-        // Members of older releases purge by this grace, and rely on the others to have it.
+        // Members of 0.9.0 purge by this grace, and rely on the others to have it.
         if (ring == null
                 && tombstoneGrace == null
                 && sync.equals(SyncMode.ALWAYS)

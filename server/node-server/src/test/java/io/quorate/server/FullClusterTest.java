@@ -1,6 +1,5 @@
 package io.quorate.server;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -12,6 +11,7 @@ import io.quorate.Lease;
 import io.quorate.QuorateClient;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.Ports;
 import java.time.Duration;

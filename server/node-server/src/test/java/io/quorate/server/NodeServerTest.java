@@ -1,6 +1,5 @@
 package io.quorate.server;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,6 +19,7 @@ import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.message.RepairScope;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeStartException.Step;

@@ -1,6 +1,5 @@
 package io.quorate.server;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -14,6 +13,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.node.NodeReply;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.message.RepairScope;
 import io.quorate.ring.RepairAge;

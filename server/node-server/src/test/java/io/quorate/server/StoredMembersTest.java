@@ -1,14 +1,14 @@
 package io.quorate.server;
 
-import io.quorate.node.internal.message.PeerResult;
-import io.quorate.node.internal.message.ClusterHistory;
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.StoreRecord;
 import io.quorate.server.grpc.internal.server.StoreMessages;
@@ -58,11 +58,28 @@ class StoredMembersTest {
     void shouldTellAPeerItsMarkAndTheMembersWhenCallsCrossTheWire() throws Exception {
         try (NodeServer node = builder().peers(names).start()) {
             final StoreRecord peer = new StoreRecord(names.get(1), 1, 1, 1, 1, 1);
-            final PeerCall call = new PeerCall(peer, true, false, 0, NONE, NONE, 0, List.of(), false, null, false, ClusterHistory.UNKNOWN, null, null, 0);
+            final PeerCall call = new PeerCall(
+                    peer,
+                    true,
+                    false,
+                    0,
+                    NONE,
+                    NONE,
+                    0,
+                    List.of(),
+                    false,
+                    null,
+                    false,
+                    ClusterHistory.UNKNOWN,
+                    null,
+                    null,
+                    0);
             NodeParts.of(node.node()).answer(StoreMessages.of(StoreMessages.of(call.withWriteMark(7))));
 
-            final PeerAnswer answer =
-                    StoreMessages.of(call, StoreMessages.of(call, NodeParts.of(node.node()).answer(call)).build());
+            final PeerAnswer answer = StoreMessages.of(
+                    call,
+                    StoreMessages.of(call, NodeParts.of(node.node()).answer(call))
+                            .build());
             assertEquals(7, answer.rememberedMark());
             assertEquals(names, ((PeerResult.Known) answer.result()).members());
         }

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * The keys on which a round or a get has just lost to a set without a prepare. Such a set notices no rival with a lower
- * ballot, so a stream of them would starve all others, clients of older releases too. For a moment the node therefore
+ * ballot, so a stream of them would starve all others. For a moment the node therefore
  * refuses them. For a get it is enough if sets read first. For a round they must prepare, and so take turns.
  *
  * <p><b>Threads.</b> Thread-safe. It is only a hint, so keys may displace each other. <b>Allocation.</b> None.

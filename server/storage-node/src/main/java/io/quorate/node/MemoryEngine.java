@@ -4,7 +4,6 @@ import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.internal.MemoryFacts;
-
 import io.quorate.node.internal.memory.Capacity;
 import io.quorate.node.internal.memory.HashedKey;
 import io.quorate.node.internal.memory.KeyBatch;
@@ -88,19 +87,6 @@ public final class MemoryEngine implements StorageEngine {
      */
     public MemoryEngine(final Env env, final KeyHash ringHash) {
         this(env, ringHash, Integer.MAX_VALUE, defaultMaxBytes());
-    }
-
-    /**
-     * Creates an empty store with limits, for a ring with the default hash.
-     *
-     * @param env source of the store's identity
-     * @param maxEntriesCount largest number of keys, tombstones included, 1 or more
-     * @param maxBytes largest size in bytes, as {@link #usedBytes()} counts it, 1 or more
-     * @deprecated use {@link #MemoryEngine(Env, KeyHash, long, long)}, which also takes the ring's hash
-     */
-    @Deprecated
-    public MemoryEngine(final Env env, final long maxEntriesCount, final long maxBytes) {
-        this(env, RingConfig.DEFAULT.hash(), maxEntriesCount, maxBytes);
     }
 
     /**

@@ -93,43 +93,6 @@ public record NodeConfig(
     }
 
     /**
-     * Creates the configuration of a node whose ring is not changing, and that remembers deleted keys for ever.
-     *
-     * @param selfName as in the canonical constructor
-     * @param members as in the canonical constructor
-     * @param epoch as in the canonical constructor
-     * @param placement as in the canonical constructor
-     * @param linearizablePuts as in the canonical constructor
-     * @param maxKeyBytes as in the canonical constructor
-     * @param maxValueBytes as in the canonical constructor
-     * @param maxAheadMs as in the canonical constructor
-     * @deprecated use the canonical constructor, which also takes {@code former} and {@code tombstoneGraceMs}
-     */
-    @Deprecated
-    public NodeConfig(
-            final String selfName,
-            final List<NodeDescriptor> members,
-            final long epoch,
-            final RingConfig placement,
-            final boolean linearizablePuts,
-            final int maxKeyBytes,
-            final int maxValueBytes,
-            final long maxAheadMs) {
-        this(
-                selfName,
-                members,
-                List.of(),
-                epoch,
-                placement,
-                linearizablePuts,
-                maxKeyBytes,
-                maxValueBytes,
-                maxAheadMs,
-                KEEP_TOMBSTONES,
-                0);
-    }
-
-    /**
      * Creates a configuration with epoch 1, the default placement and the default limits.
      *
      * @param selfName member name of this node

@@ -3,6 +3,7 @@ package io.quorate.node;
 import io.quorate.node.internal.AnswerListener;
 import io.quorate.node.internal.memory.Lookup;
 import io.quorate.node.internal.store.InFlight;
+import io.quorate.transport.RefusalSink;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.ReplyFields;
@@ -24,8 +25,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Errors.</b> Throws an {@link IllegalStateException} if it is answered twice, or used for a second request
  * before the first is answered.
  */
-@SuppressWarnings("deprecation") // released programs pass it as Refusals
-public final class NodeReply extends ReplyFields implements Refusals {
+public final class NodeReply extends ReplyFields implements RefusalSink {
     private static final Logger LOG = LoggerFactory.getLogger(NodeReply.class);
     private static final ByteBuffer NO_BYTES = ByteBuffer.allocate(0);
     private static final byte[] NO_KEY = new byte[0];
@@ -61,19 +61,6 @@ public final class NodeReply extends ReplyFields implements Refusals {
 
     /** Creates an empty reply. */
     public NodeReply() {}
-
-    /**
-     * Sets the outcome of a store, and the version that the key has afterwards.
-     *
-     * @param outcome the reply's {@link #result()}
-     * @param heldTimestamp timestamp of that version
-     * @param heldWriterId writer ID of that version
-     * @deprecated use {@link #setHeld}, which does the same
-     */
-    @Deprecated
-    public void setStored(final int outcome, final long heldTimestamp, final long heldWriterId) {
-        setHeld(outcome, heldTimestamp, heldWriterId);
-    }
 
     /**
      * Copies a value into the reply. Called by engines.

@@ -74,14 +74,11 @@ public interface StorageEngine extends AutoCloseable {
     long incarnationLow();
 
     /**
-     * What the store remembers besides its keys. By default these facts are kept in memory, so the store looks new
-     * after each start. An engine whose keys outlast the process must keep its facts just as long.
+     * What the store remembers besides its keys. An engine whose keys outlast the process must keep its facts just as long.
      *
      * @return the facts, the same object each time
      */
-    default StoreFacts facts() {
-        return DefaultFacts.of(this);
-    }
+    StoreFacts facts();
 
     /**
      * Reads a key. Calls {@link NodeReply#setHeld}, sets the value unless the kind is

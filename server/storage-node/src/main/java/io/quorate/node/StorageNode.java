@@ -4,7 +4,6 @@ import io.quorate.node.internal.AnswerListener;
 import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.history.RestoreMark;
-import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.ServedRing;
 import io.quorate.node.internal.store.LocalStore;
@@ -25,7 +24,6 @@ import io.quorate.transport.internal.fields.SpaceShare;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -207,7 +205,8 @@ public final class StorageNode implements AutoCloseable {
 
     /** Storing a key with a reserved name would raise the folder's format. */
     private boolean admitsName(final ReplicaRequest request, final NodeReply reply) {
-        if (parts.hasClusterAtomicKeys() || !AtomicNames.isReserved(request.bytes(), request.keyOffset(), request.keyLength())) {
+        if (parts.hasClusterAtomicKeys()
+                || !AtomicNames.isReserved(request.bytes(), request.keyOffset(), request.keyLength())) {
             return true;
         }
         reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_UNSUPPORTED, ATOMIC_KEYS_ARE_OFF);
@@ -274,7 +273,7 @@ public final class StorageNode implements AutoCloseable {
      * timer's thread, or on one that handles another request.
      *
      * @param timer runs until {@link #releaseHeldRequests}
-      */
+     */
     public void holdRequests(final NodeTimer timer) {
         held.use(Objects.requireNonNull(timer, "timer"));
     }
@@ -282,7 +281,7 @@ public final class StorageNode implements AutoCloseable {
     /**
      * Answers all held requests, and holds no more. A server calls this when it stops.
      *
-      */
+     */
     public void releaseHeldRequests() {
         held.use(null);
         queues.release();
@@ -517,7 +516,6 @@ public final class StorageNode implements AutoCloseable {
     }
 
     // ---- for the other classes of this package
-
 
     StorageEngine engine() {
         return engine;

@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-
 import io.quorate.ring.RingConfig;
 import java.util.concurrent.TimeUnit;
 
@@ -25,13 +24,6 @@ public record SyncOptions(
         long reclaimAfterNs,
         long repairEveryNs,
         int writeQuorum) {
-    /**
-     * A pull rate of 16 MiB per second.
-     *
-     * @deprecated the default is {@link #defaultBytesPerSecond()}
-     */
-    @Deprecated
-    public static final long DEFAULT_BYTES_PER_SECOND = 16L << 20;
 
     /** As a time: never accept a loss, never reclaim space, or never repair. */
     public static final long NEVER = Long.MAX_VALUE;

@@ -1,12 +1,9 @@
 package io.quorate.node;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.internal.StoreSync;
-import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
@@ -73,9 +70,9 @@ final class AtomicUpgradeTest extends SyncedNodes {
     @Test
     void shouldStayOffWhenAllNodesAreUpgradedWithoutTheOption() {
         startAll();
-run(SECOND_NS);
-stopAndForgetHistories();
-IntStream.range(0, 3).forEach(this::startAgain);
+        run(SECOND_NS);
+        stopAndForgetHistories();
+        IntStream.range(0, 3).forEach(this::startAgain);
         run(30 * SECOND_NS);
 
         assertEquals(List.of(false, false, false), served());

@@ -1,11 +1,11 @@
 package io.quorate.node;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.RecordImport;
 import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.message.PeerEntry;

@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -10,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.internal.MemberChange;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.message.PeerEntry;
@@ -258,8 +258,8 @@ class OperatorSlipTest extends SyncedNodes {
         found();
         final RingState right = node(0).ringState();
         final RingState wrong = withOtherWeight(right);
-        final IllegalArgumentException refusal =
-                assertThrows(IllegalArgumentException.class, () -> NodeParts.of(node(0)).followRing(wrong.reportedBy("a:1")));
+        final IllegalArgumentException refusal = assertThrows(
+                IllegalArgumentException.class, () -> NodeParts.of(node(0)).followRing(wrong.reportedBy("a:1")));
         assertTrue(refusal.getMessage()
                 .endsWith("above 3, the same settings as before, and these members: a:1, b:1, c:1"));
         final NodeRequest read = Caller.reading("key-1").roster(roster(0).number());
@@ -398,9 +398,9 @@ class OperatorSlipTest extends SyncedNodes {
     @Test
     void shouldNotEmptyABackupWhenNothingSaysThatItIsOfThisCluster() {
         tombstoneGraceMs = GRACE_MS;
-foundByAnOlderRelease();
-IntStream.range(0, 3).forEach(this::startAgain);
-settle();
+        foundByAnOlderRelease();
+        IntStream.range(0, 3).forEach(this::startAgain);
+        settle();
         store(0, "only in the backup", 1);
         final Disk backup = backupOf(0);
         backup.remember(StoreHistory.FACT, null);
@@ -514,11 +514,11 @@ settle();
         source = hasSource ? new Source() : null;
         for (int number = 0; number < 3; number++) {
             assertNull(historyOf(0));
-startAgain(number);
-run(30 * SECOND_NS);
-}
+            startAgain(number);
+            run(30 * SECOND_NS);
+        }
 
-assertAllVoteWithAllKeys();
+        assertAllVoteWithAllKeys();
 
         assertNotNull(historyOf(0));
         assertEquals(List.of(historyOf(0), historyOf(0)), List.of(historyOf(1), historyOf(2)));
@@ -528,7 +528,7 @@ assertAllVoteWithAllKeys();
     @Test
     void shouldLeaveAFolderWithoutAHistoryAloneWhenTheUpgradeBeganOnEmptyFolders() {
         final Disk[] real = foundByAnOlderRelease();
-        
+
         startAll();
         settle();
         putBack(real, 0);
@@ -543,8 +543,8 @@ assertAllVoteWithAllKeys();
 
     private Disk[] foundByAnOlderRelease() {
         final Disk[] found = found();
-stopAndForgetHistories();
-return found;
+        stopAndForgetHistories();
+        return found;
     }
 
     // ---- helpers

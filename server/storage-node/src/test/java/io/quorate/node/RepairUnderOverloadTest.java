@@ -1,8 +1,8 @@
 package io.quorate.node;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.message.PeerCall;

@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.internal.MemberChange;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.RecordImport;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.message.PeerCall;
@@ -554,7 +554,8 @@ class StoreSyncTest extends SyncedNodes {
         startAll();
         run(SECOND_NS);
         if (!purgesPlainKeys) {
-            IntStream.range(0, count).forEach(number -> NodeParts.of(node(number)).purgeAtomicKeysAfter(graceMs));
+            IntStream.range(0, count)
+                    .forEach(number -> NodeParts.of(node(number)).purgeAtomicKeysAfter(graceMs));
         }
         final byte[] expired = {AtomicStates.FORMAT, 0, 0, 0, 0, 0, 0, 0, 1};
         codeOf(

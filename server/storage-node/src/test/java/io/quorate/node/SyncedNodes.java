@@ -1,18 +1,18 @@
 package io.quorate.node;
 
-import io.quorate.node.internal.message.PeerResult;
-import io.quorate.node.internal.history.StoreHistory;
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.internal.HistoryRecord;
 import io.quorate.node.internal.HistorySource;
 import io.quorate.node.internal.MemberChange;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingState;
@@ -31,9 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +71,6 @@ abstract class SyncedNodes {
     /** The history in the ring's source; null if the members are fixed. */
     @Nullable
     Source source;
-    
 
     final List<String> advice = new ArrayList<>();
 
@@ -312,14 +309,16 @@ abstract class SyncedNodes {
                 for (int i = 0; i < members.size() && !isLost; i++) {
                     final StorageNode other = nodes[i];
                     if (members.get(i).name().equals(member) && other != null) {
-                        
+
                         final PeerAnswer answer;
                         try {
                             answer = NodeParts.of(other).answer(call);
                         } catch (final UncheckedIOException | IllegalStateException e) {
                             break;
                         }
-                        pulledCount += answer.result() instanceof PeerResult.Records records ? records.entries().size() : 0;
+                        pulledCount += answer.result() instanceof PeerResult.Records records
+                                ? records.entries().size()
+                                : 0;
                         callback.onAnswer(answer);
                         return;
                     }

@@ -17,17 +17,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** An instance with the classes of a release beside one with today's, on a real node. */
+/** An instance with the classes of the last release beside one with today's, on a real node. */
 class RollingDeployTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String CLASSES = "target/quick/classes";
@@ -39,40 +37,10 @@ class RollingDeployTest {
         final List<String> releases = Files.readAllLines(ROOT.resolve("config/releases")).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
-        deployBeside(releases.get(releases.size() - 1).split(" ", -1)[0], folder, RollingDeployTest::shareZoneAndIndex);
+        deployBeside(releases.get(releases.size() - 1).split(" ", -1)[0], folder);
     }
 
-    @Test
-    @Tag("old-releases")
-    void shouldShareSessionsAndLocksWhenOneInstanceIsOfReleaseSeven(@TempDir final Path folder) throws Exception {
-        deployBeside("f627b7be", folder, RollingDeployTest::shareZoneAndIndex);
-    }
-
-    @Test
-    @Tag("old-releases")
-    void shouldShareSessionsAndLocksWhenOneInstanceIsOfReleaseSix(@TempDir final Path folder) throws Exception {
-        deployBeside("5eec3532", folder, RollingDeployTest::shareZoneAndIndex);
-    }
-
-    @Test
-    @Tag("old-releases")
-    void shouldShareSessionsAndLocksWhenOneInstanceIsOfReleaseFive(@TempDir final Path folder) throws Exception {
-        deployBeside("0575aace", folder, RollingDeployTest::shareZone);
-    }
-
-    @Test
-    @Tag("old-releases")
-    void shouldShareSessionsAndLocksWhenOneInstanceIsOfReleaseFour(@TempDir final Path folder) throws Exception {
-        deployBeside(
-                "d53313d4",
-                folder,
-                (old, today) -> assertEquals(
-                        "500", new Visitor().ask(old, "/zone"), "only the old release refuses a time zone"));
-    }
-
-    /** Checks what holds for every release. {@code ownChecks} gets the ports of its instance and of today's. */
-    private static void deployBeside(final String name, final Path folder, final BiConsumer<Integer, Integer> ownChecks)
-            throws Exception {
+    private static void deployBeside(final String name, final Path folder) throws Exception {
         final String releases = System.getProperty("quorate.releases");
         assumeTrue(releases != null, "needs -Dquorate.releases, as in .ci/run spring");
         assertTrue(Files.isDirectory(Path.of(releases, name, "lib")), "run packaging/dist/build-releases " + name);
@@ -110,7 +78,7 @@ class RollingDeployTest {
                         .atMost(Duration.ofMinutes(3))
                         .until(() -> !old.isAlive() || Files.readString(log).contains("Started Shop"));
                 assertTrue(old.isAlive(), Files.readString(log));
-                ownChecks.accept(ports.get(1), Shop.portOf(today));
+                shareZoneAndIndex(ports.get(1), Shop.portOf(today));
 
                 share(ports.get(1), Shop.portOf(today));
                 share(Shop.portOf(today), ports.get(1));

@@ -46,50 +46,6 @@ public record TestRequest(
     private static final byte PADDING = '#';
 
     /**
-     * Creates a request without a roster number.
-     *
-     * @param kind as in the canonical constructor
-     * @param flags as in the canonical constructor
-     * @param ringEpoch as in the canonical constructor
-     * @param timestamp as in the canonical constructor
-     * @param writerId as in the canonical constructor
-     * @param requestId as in the canonical constructor
-     * @param bytes as in the canonical constructor
-     * @param keyOffset as in the canonical constructor
-     * @param keyLength as in the canonical constructor
-     * @param valueOffset as in the canonical constructor
-     * @param valueLength as in the canonical constructor
-     * @deprecated use the canonical constructor, which also takes {@code roster}
-     */
-    @Deprecated
-    public TestRequest(
-            final byte kind,
-            final int flags,
-            final long ringEpoch,
-            final long timestamp,
-            final long writerId,
-            final long requestId,
-            final ByteBuffer bytes,
-            final int keyOffset,
-            final int keyLength,
-            final int valueOffset,
-            final int valueLength) {
-        this(
-                kind,
-                flags,
-                ringEpoch,
-                0,
-                timestamp,
-                writerId,
-                requestId,
-                bytes,
-                keyOffset,
-                keyLength,
-                valueOffset,
-                valueLength);
-    }
-
-    /**
      * A request of any kind.
      *
      * @param kind one of the kinds of {@link ReplicaRequest}, or one that no node knows

@@ -2,14 +2,12 @@ package io.quorate.transport.direct;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.Transport;
-import io.quorate.transport.direct.internal.calls.RequestCopy;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.internal.LentLoop;
 import io.quorate.transport.internal.packet.Welcome;

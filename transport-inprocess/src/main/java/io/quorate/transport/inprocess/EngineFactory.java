@@ -2,9 +2,7 @@ package io.quorate.transport.inprocess;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageEngine;
-import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.Env;
-import java.util.List;
 
 /**
  * Creates the storage engines of an {@link EmbeddedCluster}.
@@ -22,17 +20,4 @@ public interface EngineFactory {
      * @return the engine
      */
     StorageEngine open(NodeConfig config, Env env);
-
-    /**
-     * Creates the engine of a node that is alone in its ring and has the default settings. A cluster never calls this method.
-     *
-     * @param node the node
-     * @param env the clock and random numbers
-     * @return the engine
-     * @deprecated use {@link #open(NodeConfig, Env)}, which tells the engine the ring's hash
-     */
-    @Deprecated
-    default StorageEngine open(final NodeDescriptor node, final Env env) {
-        return open(NodeConfig.of(node.name(), List.of(node)), env);
-    }
 }

@@ -1,9 +1,9 @@
 package io.quorate.transport.inprocess;
 
-import io.quorate.node.internal.NodeParts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.ring.Standing;
 import io.quorate.time.Env;

@@ -1,6 +1,5 @@
 package io.quorate.cli.internal.operation;
 
-import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.QuorateClient;
 import io.quorate.cli.support.internal.option.ClockCheck;
 import io.quorate.cli.support.internal.option.ConnectionOptions;
@@ -9,6 +8,7 @@ import io.quorate.cli.support.internal.option.NodeStatuses;
 import io.quorate.cli.support.internal.option.TargetCluster;
 import io.quorate.cli.support.internal.option.TransportKind;
 import io.quorate.engine.NodeStatus;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RepairAge;
@@ -122,7 +122,8 @@ record MemberView(
         final Map<String, String> advice = new LinkedHashMap<>();
         nodes.stream()
                 .filter(node -> buildOf(node).isTooOld())
-                .forEach(node -> advice.put(node.name(), ReleaseNumber.upgradeAdvice(buildOf(node).release())));
+                .forEach(node -> advice.put(
+                        node.name(), ReleaseNumber.upgradeAdvice(buildOf(node).release())));
         return advice;
     }
 

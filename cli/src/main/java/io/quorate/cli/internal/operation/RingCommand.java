@@ -1,6 +1,5 @@
 package io.quorate.cli.internal.operation;
 
-import java.util.stream.Collectors;
 import io.quorate.QuorateClient;
 import io.quorate.call.internal.ClientAccess;
 import io.quorate.cli.support.internal.option.ClockCheck;
@@ -30,6 +29,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -254,9 +254,9 @@ public final class RingCommand implements Callable<Integer> {
         for (final NodeStatus node : members.nodes()) {
             out.println("commit   " + node.name() + "  "
                     + BuildCommit.abbreviated(members.buildOf(node).commit()));
-}
-members.upgradeAdvice().forEach((name, advice) -> out.println("upgrade  " + name + "  " + advice));
-}
+        }
+        members.upgradeAdvice().forEach((name, advice) -> out.println("upgrade  " + name + "  " + advice));
+    }
 
     private static void placement(final PrintWriter out, final Explanation explanation) {
         final HexFormat hex = HexFormat.of();

@@ -88,16 +88,9 @@ public final class VoteOptions {
                     + " upgraded. Needed once, on one node. A new cluster has them anyway.")
     private boolean atomic;
 
-    @Option(
-            names = "--prepare-sets",
-            description =
-                    "Make clients prepare every set of an atomic key, which takes a second round trip. All nodes need it"
-                            + " before one of release 5 or earlier joins them.")
-    private boolean preparesSets;
-
     /** Sets what these options say; a usage error if one is out of range. */
     public void apply(final NodeServerBuilder node) {
-        node.syncOptions(options()).atomicKeys(atomic).shortSets(!preparesSets);
+        node.syncOptions(options()).atomicKeys(atomic);
         if (tombstoneGrace != null) {
             node.tombstoneGrace(tombstoneGrace);
         }

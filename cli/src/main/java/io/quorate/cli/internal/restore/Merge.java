@@ -1,5 +1,6 @@
 package io.quorate.cli.internal.restore;
 
+import io.quorate.node.RingPlace;
 import io.quorate.node.internal.RecordImport;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.KeyHash;
@@ -121,7 +122,7 @@ final class Merge {
                 noteReserved(copy, record);
                 continue;
             }
-            final byte[] position = source.order().positionOf(token, record.key());
+            final byte[] position = RingPlace.of(token, record.key(), record.key().length);
             if (previous != null && Arrays.compareUnsigned(position, previous) <= 0) {
                 throw new IOException(copy.name() + " does not list its keys in the same order as the others");
             }

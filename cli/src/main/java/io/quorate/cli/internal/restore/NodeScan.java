@@ -68,9 +68,6 @@ public final class NodeScan implements AutoCloseable {
             }
             position = next.position();
         }
-        source.reservedKeys().values().stream()
-                .filter(record -> !record.tombstone())
-                .forEach(visitor::onValue);
     }
 
     private Source open() throws IOException {
@@ -96,8 +93,7 @@ public final class NodeScan implements AutoCloseable {
         if (first == null) {
             first = found;
         }
-        if (found.order() != first.order()
-                || !found.copies().get(0).mayShareClusterWith(first.copies().get(0))) {
+        if (!found.copies().get(0).mayShareClusterWith(first.copies().get(0))) {
             throw new IOException("the nodes belong to another cluster than at the start");
         }
 
@@ -106,7 +102,7 @@ public final class NodeScan implements AutoCloseable {
             throw new IOException(Coverage.shareOf(coverage.gaps()) + " of the ring has no quorum of "
                     + coverage.neededCount() + " replicas (" + String.join("; ", states) + ")");
         }
-        return new Source(found.copies(), found.order(), found.writeQuorum(), first.reservedKeys());
+        return found;
     }
 
     @Override

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -171,7 +170,7 @@ final class Preflight {
         }
         checkCoverage(source);
         survey.print();
-        checkReservedKeys(source, Preflight::refusal);
+        checkReservedKeys(source);
         if (survey.forgottenCount > 0 && doubtful == DoubtfulKeys.REFUSE) {
             throw refusal("the backups are of this very cluster, which no longer knows whether "
                     + Numbers.counted(survey.forgottenCount, "atomic key")
@@ -236,7 +235,7 @@ final class Preflight {
     }
 
     /** Names the keys that a merge has left out because of their names, and fails unless the loss is accepted. */
-    void checkReservedKeys(final Source source, final Function<String, CommandFailure> failure) {
+    private void checkReservedKeys(final Source source) {
         final List<byte[]> keys = source.reservedKeys().values().stream()
                 .filter(record -> !record.tombstone())
                 .map(PeerEntry::key)
@@ -244,7 +243,7 @@ final class Preflight {
         keys.forEach(key -> say.accept("left out: key " + KeyText.of(key) + " (--key-hex "
                 + HexFormat.of().formatHex(key) + ")"));
         if (!keys.isEmpty() && !acceptsLoss) {
-            throw failure.apply(Numbers.counted(keys.size(), "key") + ", such as " + KeyText.of(keys.get(0))
+            throw refusal(Numbers.counted(keys.size(), "key") + ", such as " + KeyText.of(keys.get(0))
                     + ", cannot be restored, since the last 8 bytes are now reserved for atomic keys: with the release that"
                     + " wrote them, copy them to other names and delete them; or add --accept-loss to go without them");
         }

@@ -6,7 +6,7 @@ import io.quorate.server.grpc.internal.calls.RestoreCalls;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The values and tombstones of one store, in the {@link Order} of its cluster. */
+/** The values and tombstones of one store, by token and then by key. */
 interface Records {
 
     /** Seeks to a position, or to an earlier one. The empty position is the start. */
@@ -24,7 +24,7 @@ interface Records {
         return false;
     }
 
-    /** What a running node says of itself; null for a backup, and for a release without atomic keys. */
+    /** What a running node says of itself; null for a backup. */
     default RestoreCalls.@Nullable Description describe() throws IOException {
         return null;
     }

@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
             "The backups of three nodes, into a new cluster:",
             "  quorate cluster restore --ring file:new.json backup-1 backup-2 backup-3",
             "",
-            "The keys of a running cluster of an earlier release:",
+            "The keys of a running cluster:",
             "  quorate cluster restore --ring file:new.json --from 127.0.0.1:7001"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -234,10 +234,6 @@ public final class RestoreCommand implements Callable<Integer> {
             if (!gaps.isEmpty()) {
                 throw new CommandFailure(ExitCode.FAILED, "backups were damaged during the restore, so " + gaps);
             }
-            if (from.folders().isEmpty()) {
-                // A running cluster is read only once, so these were not known before.
-                preflight.checkReservedKeys(source, problem -> new CommandFailure(ExitCode.FAILED, problem));
-            }
         }
         destination.serveClients();
         say("restored " + Numbers.counted(destination.counts().restored(), "key") + " into "
@@ -276,8 +272,9 @@ public final class RestoreCommand implements Callable<Integer> {
     private Checkpoint checkpointOf(
             final List<Source> sources, final Destination destination, final OptionalLong totalCount)
             throws IOException {
+        // Stored checkpoints have this word before each copy.
         final List<String> copies = sources.stream()
-                .flatMap(source -> source.copies().stream().map(copy -> source.order() + " " + copy.identity()))
+                .flatMap(source -> source.copies().stream().map(copy -> "RING " + copy.identity()))
                 .toList();
         final Checkpoint checkpoint = new Checkpoint(
                 checkpointFile,

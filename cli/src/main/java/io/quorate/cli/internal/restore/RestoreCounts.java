@@ -19,7 +19,6 @@ final class RestoreCounts {
     private enum Result {
         EQUAL,
         RESTORED,
-        UNTOLD,
         KEPT
     }
 
@@ -29,9 +28,8 @@ final class RestoreCounts {
     /** Takes one replica's answer. */
     synchronized void add(final List<PeerEntry> records, final List<RecordImport.Effect> effects) {
         for (int i = 0; i < records.size(); i++) {
-            final Result result = i >= effects.size()
-                    ? Result.UNTOLD
-                    : switch (effects.get(i)) {
+            final Result result =
+                    switch (effects.get(i)) {
                         case EQUAL -> Result.EQUAL;
                         case STORED -> Result.RESTORED;
                         case KEPT_NEWER -> Result.KEPT;
@@ -50,15 +48,12 @@ final class RestoreCounts {
     }
 
     synchronized long restored() {
-        return counts.getOrDefault(Result.RESTORED, 0L) + counts.getOrDefault(Result.UNTOLD, 0L);
+        return counts.getOrDefault(Result.RESTORED, 0L);
     }
 
     /** What has not taken effect, and why; empty if all has. */
     synchronized String remarks() {
         return part(Result.EQUAL, "had that version already")
-                + part(
-                        Result.UNTOLD,
-                        "of these went to nodes of an older release, which do not tell whether they kept a newer version")
                 + part(
                         Result.KEPT,
                         "kept a newer write or delete, which a restore never undoes: to go back to a backup, use 'quorate export --backup' and 'quorate import --overwrite'");

@@ -4,32 +4,25 @@ import io.quorate.cli.internal.members.MemberAnswer;
 import io.quorate.cli.internal.members.MemberFinder;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.node.RingPlace;
 import io.quorate.node.internal.StoreReader.DamageListener;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.ClusterFacts;
-import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
-import io.quorate.ring.internal.AtomicNames;
 import io.quorate.server.grpc.internal.calls.RestoreCalls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -38,7 +31,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the nodes of a running cluster, of any release, as copies. */
+/** Reads the nodes of a running cluster as copies. */
 final class RunningCluster {
 
     static final String OPTION = "--from";
@@ -59,11 +52,11 @@ final class RunningCluster {
             final ToIntFunction<List<RingState>> writeQuorum,
             final Consumer<String> say) {
         final String option = nodes.option();
-        final RingState state = asPlaced(nodes.ring());
+        final RingState state = nodes.ring();
         final RingSnapshot ring = placements.of(state, "the cluster of " + option);
         final List<Copy> copies = new ArrayList<>();
         final List<RingState> reportedRings = new ArrayList<>(List.of(state));
-        final Set<Order> orders = EnumSet.noneOf(Order.class);
+
         final Map<String, MemberAnswer> answers = nodes.find(ring.nodes());
         boolean isRestoring = false;
         for (final NodeDescriptor member : ring.nodes()) {
@@ -76,18 +69,7 @@ final class RunningCluster {
                 requireVote(own, state);
                 final ClusterFacts cluster = own.cluster();
                 final RestoreCalls.Page first = calls.scan(FIRST, 1);
-                // A StorageNode without a StoreSync tells nothing of its cluster either.
-                final boolean predatesAtomicKeys = cluster == null && calls.isOfFirstRelease();
-                isRestoring |= !predatesAtomicKeys && calls.isRestoring();
-                byte[] next = first.next();
-                // Skip keys with reserved names: an older release gives them other tokens, so they do not reveal the
-                // order.
-                while (predatesAtomicKeys && next != null && AtomicNames.isReserved(next, 0, next.length)) {
-                    next = calls.scan(next, 1).next();
-                }
-                if (next != null) {
-                    orders.add(orderOf(next, ring.config().hash()));
-                }
+                isRestoring |= calls.isRestoring();
                 final Copy copy = new Copy(
                         member.name(),
                         first.store().toString(),
@@ -103,9 +85,7 @@ final class RunningCluster {
                                 calls,
                                 new VoteWatch(member.name(), own.roster()),
                                 nodes.timeout(),
-                                ring.epoch(),
-                                next != null,
-                                predatesAtomicKeys));
+                                ring.epoch()));
                 if (lacksDataOf(own, own.epoch())) {
                     copy.limitToFormerRanges();
                 }
@@ -124,14 +104,7 @@ final class RunningCluster {
             // mark.
             copies.replaceAll(Copy::asIncomplete);
         }
-        if (orders.size() > 1) {
-            throw new CommandFailure(
-                    ExitCode.USAGE,
-                    "the nodes of " + option + " are of releases that list keys in different orders: stop those of"
-                            + " the later one");
-        }
-        return new Source(
-                copies, orders.contains(Order.KEYS) ? Order.KEYS : Order.RING, writeQuorum.applyAsInt(reportedRings));
+        return new Source(copies, writeQuorum.applyAsInt(reportedRings));
     }
 
     /** Whether a cluster that {@link #read} has returned lacks keys because a restore into it has not ended. */
@@ -156,15 +129,6 @@ final class RunningCluster {
                     return cluster == null ? 0 : cluster.safeWriteQuorum();
                 })
                 .filter(quorum -> quorum > 0);
-    }
-
-    /** The first release reports zones, but neither places keys by them nor has them in its fingerprint. */
-    private static RingState asPlaced(final RingState reported) {
-        final RingFingerprint fingerprint = Placements.fingerprintOf(reported);
-        final MemberLists lists = new MemberLists();
-        lists.add(reported.nodes().stream().map(node -> node.withZone("")).toList());
-        final RingState withoutZones = lists.find(reported.epoch(), fingerprint);
-        return withoutZones == null ? reported : withoutZones;
     }
 
     private static void requireVote(final RingState own, final RingState cluster) throws IOException {
@@ -200,18 +164,6 @@ final class RunningCluster {
         return roster != null && !own.former().isEmpty() && roster.completeEpoch() < epoch;
     }
 
-    /**
-     * Infers a node's order from the start of its second page, which is either a bare key or a token followed by the
-     * key.
-     */
-    private static Order orderOf(final byte[] next, final KeyHash hash) {
-        final boolean isPlace = next.length > Long.BYTES
-                && Arrays.equals(
-                        RingPlace.of(hash.hash(next, Long.BYTES, next.length - Long.BYTES)),
-                        Arrays.copyOf(next, Long.BYTES));
-        return isPlace ? Order.RING : Order.KEYS;
-    }
-
     /** The records of a node, page by page. */
     static final class Scan implements Records {
         private final String member;
@@ -219,10 +171,7 @@ final class RunningCluster {
         private final VoteWatch vote;
         private final Duration timeout;
         private final long epoch;
-        /** False if the node has too few keys to reveal its order. */
-        private final boolean canSeek;
 
-        private final boolean predatesAtomicKeys;
         private final Queue<PeerEntry> page = new ArrayDeque<>();
         private byte @Nullable [] next;
 
@@ -231,22 +180,18 @@ final class RunningCluster {
                 final RestoreCalls calls,
                 final VoteWatch vote,
                 final Duration timeout,
-                final long epoch,
-                final boolean canSeek,
-                final boolean predatesAtomicKeys) {
+                final long epoch) {
             this.member = member;
             this.calls = calls;
             this.vote = vote;
             this.timeout = timeout;
             this.epoch = epoch;
-            this.canSeek = canSeek;
-            this.predatesAtomicKeys = predatesAtomicKeys;
         }
 
         @Override
         public void seek(final byte[] position, final DamageListener listener) {
             page.clear();
-            next = canSeek ? position : FIRST;
+            next = position;
         }
 
         @Override
@@ -284,13 +229,8 @@ final class RunningCluster {
         }
 
         @Override
-        public RestoreCalls.@Nullable Description describe() throws IOException {
-            return predatesAtomicKeys ? null : calls.describe();
-        }
-
-        @Override
-        public boolean isPlain(final long token) {
-            return predatesAtomicKeys;
+        public RestoreCalls.Description describe() throws IOException {
+            return calls.describe();
         }
     }
 }

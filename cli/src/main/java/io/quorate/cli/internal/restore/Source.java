@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param writeQuorum the smallest W that the cluster's clients have used
  * @param reservedKeys the highest version of each {@linkplain Records#isPlain plain key with a reserved name} met so far
  */
-record Source(List<Copy> copies, Order order, int writeQuorum, SortedMap<byte[], PeerEntry> reservedKeys) {
+record Source(List<Copy> copies, int writeQuorum, SortedMap<byte[], PeerEntry> reservedKeys) {
 
-    Source(final List<Copy> copies, final Order order, final int writeQuorum) {
-        this(copies, order, writeQuorum, new TreeMap<>(Arrays::compareUnsigned));
+    Source(final List<Copy> copies, final int writeQuorum) {
+        this(copies, writeQuorum, new TreeMap<>(Arrays::compareUnsigned));
     }
 
     /** Groups backups by cluster. */
@@ -34,7 +34,7 @@ record Source(List<Copy> copies, Order order, int writeQuorum, SortedMap<byte[],
                     .findFirst()
                     .orElse(null);
             if (same == null) {
-                sources.add(new Source(new ArrayList<>(List.of(backup)), Order.RING, writeQuorum));
+                sources.add(new Source(new ArrayList<>(List.of(backup)), writeQuorum));
             } else {
                 same.copies.add(backup);
             }

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.internal.HistoryRecord;
 import io.quorate.node.internal.MemberChange;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ringsource.internal.RingSource;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayDeque;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -122,6 +125,36 @@ class ChangeDriverTest {
         public boolean publish(final RingState next) {
             proposed.add(next.nodes());
             return false;
+        }
+
+        @Override
+        public HistoryRecord readHistory() {
+            return HistoryRecord.EMPTY;
+        }
+
+        @Override
+        public HistoryRecord rememberHistory(final HistoryRecord more) {
+            return HistoryRecord.EMPTY;
+        }
+
+        @Override
+        public void forgetHistory() {
+            // It keeps none.
+        }
+
+        @Override
+        public String historyLocation() {
+            return "nowhere";
+        }
+
+        @Override
+        public @Nullable RingState readWaiting() {
+            return null;
+        }
+
+        @Override
+        public void writeWaiting(final @Nullable RingState waiting) throws IOException {
+            throw new IOException("it keeps no waiting change");
         }
 
         @Override

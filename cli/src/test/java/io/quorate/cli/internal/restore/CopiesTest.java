@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.RingPlace;
 import io.quorate.node.internal.StoreReader.DamageListener;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.quorum.internal.atomic.Entry;
@@ -86,7 +87,7 @@ class CopiesTest {
     }
 
     private static byte[] positionOf(final RingSnapshot ring, final PeerEntry record) {
-        return Order.RING.positionOf(tokenOf(ring, record), record.key());
+        return RingPlace.of(tokenOf(ring, record), record.key(), record.key().length);
     }
 
     private static List<Merge.Merged> merged(final Source source) throws IOException {
@@ -125,7 +126,7 @@ class CopiesTest {
                     word.contains("+") ? List.of(value("k", writtenDaysAgo)) : List.of()));
         }
 
-        assertEquals(fate, merged(new Source(copies, Order.RING, 2)).get(0).fate());
+        assertEquals(fate, merged(new Source(copies, 2)).get(0).fate());
     }
 
     @Test
@@ -138,9 +139,7 @@ class CopiesTest {
 
         assertEquals(
                 Merge.Fate.CERTAIN,
-                merged(new Source(List.of(old, keeping, damaged), Order.RING, 2))
-                        .get(0)
-                        .fate());
+                merged(new Source(List.of(old, keeping, damaged), 2)).get(0).fate());
     }
 
     @ParameterizedTest
@@ -148,8 +147,8 @@ class CopiesTest {
     void shouldMeetEveryMajorityWhenTheClusterMayHaveAtomicKeys(final int n, final int w, final int needed) {
         final RingSnapshot ring = RingSnapshot.build(members(0, 7), RingConfig.DEFAULT.withReplicationFactor(n), 1);
 
-        assertEquals(needed, new Source(ofUnknownAge(ring, HISTORY).copies(), Order.RING, w).neededCopies());
-        assertEquals(n - w + 1, new Source(ofUnknownAge(ring, null).copies(), Order.RING, w).neededCopies());
+        assertEquals(needed, new Source(ofUnknownAge(ring, HISTORY).copies(), w).neededCopies());
+        assertEquals(n - w + 1, new Source(ofUnknownAge(ring, null).copies(), w).neededCopies());
     }
 
     @Test
@@ -171,17 +170,13 @@ class CopiesTest {
 
         assertEquals(
                 List.of(Merge.Fate.DELETED, Merge.Fate.DOUBTFUL),
-                merged(new Source(copies, Order.RING, 3)).stream()
-                        .map(Merge.Merged::fate)
-                        .toList());
+                merged(new Source(copies, 3)).stream().map(Merge.Merged::fate).toList());
     }
 
     @Test
     void shouldCountAMemberOnceWhenItHasSeveralCopies() {
         final Source twice = new Source(
-                List.of(copy(THREE, "m0:1", daysOld(1), List.of()), copy(THREE, "m0:1", daysOld(0), List.of())),
-                Order.RING,
-                2);
+                List.of(copy(THREE, "m0:1", daysOld(1), List.of()), copy(THREE, "m0:1", daysOld(0), List.of())), 2);
 
         final Coverage coverage = new Coverage(twice);
 
@@ -227,7 +222,7 @@ class CopiesTest {
                 copies.add(copy(ring, ring.node(node).name(), daysOld(0), records));
             }
         });
-        final Source source = new Source(copies, Order.RING, writeQuorum);
+        final Source source = new Source(copies, writeQuorum);
         final List<Coverage.Part> gaps = new Coverage(source).gaps();
 
         final Set<String> restored = TestRecords.texts(
@@ -265,8 +260,8 @@ class CopiesTest {
 
     @Test
     void shouldRefuseAnOldBackupWhenItsOwnClusterHasForgottenDeletesSince() {
-        final Source old = new Source(List.of(copy(THREE, "m0:1", daysOld(11), List.of())), Order.RING, 2);
-        final Source fresh = new Source(List.of(copy(THREE, "m0:1", daysOld(9), List.of())), Order.RING, 2);
+        final Source old = new Source(List.of(copy(THREE, "m0:1", daysOld(11), List.of())), 2);
+        final Source fresh = new Source(List.of(copy(THREE, "m0:1", daysOld(9), List.of())), 2);
 
         final CommandFailure refusal =
                 assertThrows(CommandFailure.class, () -> checkAge(old, HISTORY, GRACE_MS, DoubtfulKeys.REFUSE));
@@ -297,7 +292,7 @@ class CopiesTest {
         final Copy.Origin origin = new Copy.Origin("m1:1", history, RingFingerprint.of(ring, false), ring, true);
         final Copy.Age age = new Copy.Age(TestRecords.NOW_MS, false, GRACE_MS);
         final Records none = copy(ring, "m1:1", age, List.of()).records();
-        return new Source(List.of(new Copy("b", "b", origin, age, none)), Order.RING, 2);
+        return new Source(List.of(new Copy("b", "b", origin, age, none)), 2);
     }
 
     @ParameterizedTest
@@ -315,7 +310,7 @@ class CopiesTest {
                 .checkAge(
                         source,
                         List.of("m0:1"),
-                        List.of(new Description(new UUID(5, 6), history, graceMs, 1, 1)),
+                        List.of(new Description(new UUID(5, 6), history, graceMs, 1, 1, 0, false, 0)),
                         TestRecords.NOW_MS);
     }
 }

@@ -1,11 +1,11 @@
 package io.quorate.cli.internal.restore;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cli.Cli;
 import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.ring.RingConfig;
@@ -61,14 +61,16 @@ class OutlivedBackupsTest {
 
     /** As the call of a peer would, which carries the cluster's history. */
     private static void tellOfPurge(final NodeServer node, final long timestamp) {
-        final ClusterHistory known = Objects.requireNonNull(
-                NodeParts.of(node.node()).answer(handshake(ClusterHistory.UNKNOWN)).history());
+        final ClusterHistory known = Objects.requireNonNull(NodeParts.of(node.node())
+                .answer(handshake(ClusterHistory.UNKNOWN))
+                .history());
         NodeParts.of(node.node()).answer(handshake(known.withPurge(timestamp)));
     }
 
     private static PeerCall handshake(final ClusterHistory history) {
         final StoreRecord peer = new StoreRecord("peer:1", 1, 1, 1, 1, 1);
-        return new PeerCall(peer, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history, null, null, 0);
+        return new PeerCall(
+                peer, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history, null, null, 0);
     }
 
     private Cli.Result restore(final NodeServer node, final String... more) {

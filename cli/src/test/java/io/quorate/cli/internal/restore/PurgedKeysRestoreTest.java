@@ -1,6 +1,5 @@
 package io.quorate.cli.internal.restore;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +10,7 @@ import io.quorate.AtomicKeys;
 import io.quorate.QuorateClient;
 import io.quorate.cli.Cli;
 import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;

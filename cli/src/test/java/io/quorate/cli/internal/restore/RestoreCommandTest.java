@@ -35,11 +35,8 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -592,30 +589,9 @@ class RestoreCommandTest {
         };
     }
 
-    /** The scan of the first release: by key, and pages begin at keys. */
-    private static StorageEngine inKeyOrder(final StorageEngine engine) {
-        return withScan(engine, (start, limitCount, visitor) -> {
-            final TreeMap<byte[], byte[]> places = new TreeMap<>(Arrays::compareUnsigned);
-            engine.scan(new byte[0], new byte[0], Integer.MAX_VALUE, false, (key, entry) -> {
-                final long token = KeyHash.XXH3_64.hash(key, 0, key.length);
-                return places.put(key.clone(), Order.RING.positionOf(token, key)) == null;
-            });
-            int left = Math.min(limitCount, 100);
-            for (final Map.Entry<byte[], byte[]> at : places.tailMap(start).entrySet()) {
-                if (left-- == 0) {
-                    return at.getKey();
-                }
-                engine.scan(at.getValue(), new byte[0], 1, true, visitor);
-            }
-            return null;
-        });
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldCopyARunningClusterWhenEnoughOfItsNodesAreUp(final boolean isFirstRelease) throws Exception {
-        try (MemoryCluster old = new MemoryCluster(
-                3, config -> config, engine -> isFirstRelease ? inKeyOrder(engine) : engine, options -> options)) {
+    @Test
+    void shouldCopyARunningClusterWhenEnoughOfItsNodesAreUp() throws Exception {
+        try (MemoryCluster old = new MemoryCluster(3, config -> config, engine -> engine, options -> options)) {
             old.fill(plus(RECORDS, value("deleted", 3)));
             TestRecords.plant(old.node(1), List.of(tombstone("deleted", 2), value("new", 1)));
             old.stop(1);

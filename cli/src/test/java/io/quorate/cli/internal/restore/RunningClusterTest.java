@@ -30,9 +30,7 @@ class RunningClusterTest {
                     new RestoreCalls(transport, NodeDescriptor.of(member), Duration.ofSeconds(60)),
                     new VoteWatch(member, beforeRestart),
                     Duration.ZERO,
-                    cluster.ring().epoch(),
-                    /* canSeek= */ false,
-                    /* predatesAtomicKeys= */ false);
+                    cluster.ring().epoch());
 
             scan.seek(new byte[0], null);
 

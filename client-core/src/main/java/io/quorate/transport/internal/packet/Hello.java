@@ -22,7 +22,7 @@ public record Hello(int needs, int maxFrameBytes, String token, int release) {
                 .putInt(maxFrameBytes)
                 .putInt(text.length)
                 .put(text)
-.putInt(release)
+                .putInt(release)
                 .array();
     }
 

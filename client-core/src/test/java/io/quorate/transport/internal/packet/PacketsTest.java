@@ -48,7 +48,9 @@ class PacketsTest {
 
         assertEquals("51554f524154450a", hex.formatHex(Preface.PLAIN.bytes()));
         assertEquals("51554f5241544553", hex.formatHex(Preface.TLS.bytes()));
-        assertEquals("1200000100000000000040000200000061620a000000", hex.formatHex(new Hello(0, 4 << 20, "ab", 10).packet()));
+        assertEquals(
+                "1200000100000000000040000200000061620a000000",
+                hex.formatHex(new Hello(0, 4 << 20, "ab", 10).packet()));
         assertEquals("0c000002000000000000100000040000", hex.formatHex(new Welcome(0, 1 << 20, 1_024).packet()));
         assertEquals("020000036e6f", hex.formatHex(new Goodbye("no").packet()));
     }

@@ -1,6 +1,5 @@
 package io.quorate.server.grpc;
 
-import io.quorate.node.internal.NodeParts;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -12,6 +11,7 @@ import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeMeter;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.ring.Standing;
@@ -25,7 +25,6 @@ import io.quorate.server.grpc.internal.server.MessageMemory;
 import io.quorate.server.grpc.internal.server.NodeStream;
 import io.quorate.server.grpc.internal.server.ReplicaMethods;
 import io.quorate.server.grpc.internal.server.RestoreService;
-
 import io.quorate.server.grpc.internal.server.ScanService;
 import io.quorate.server.grpc.internal.server.StreamsPerConnection;
 import io.quorate.server.grpc.internal.server.gate.ConnectionGate;
@@ -348,8 +347,9 @@ public final class GrpcNodeServer implements AutoCloseable {
         health.setStatus(KVStoreGrpc.SERVICE_NAME, ServingStatus.SERVING);
         health.setStatus(ReplicaGrpc.SERVICE_NAME, ServingStatus.SERVING);
         health.setStatus(StreamMethod.SERVICE, ServingStatus.SERVING);
-        NodeParts.of(node).onStanding(standing ->
-                health.setStatus(VOTE, standing == Standing.VOTES ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
+        NodeParts.of(node)
+                .onStanding(standing -> health.setStatus(
+                        VOTE, standing == Standing.VOTES ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
         if (credentials != null) {
             credentials
                     .files()

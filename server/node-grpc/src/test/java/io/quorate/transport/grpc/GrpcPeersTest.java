@@ -1,32 +1,18 @@
 package io.quorate.transport.grpc;
 
-import io.quorate.proto.kvstore.RingStateResponse;
-import io.quorate.proto.kvstore.RingStateRequest;
-import io.quorate.proto.kvstore.KVStoreGrpc;
-import io.quorate.node.internal.message.ClusterHistory;
-import io.quorate.node.internal.peer.PeerRequest;
-import io.quorate.server.grpc.internal.calls.NodeReport;
-import io.quorate.server.grpc.internal.server.StoreMessages;
-import io.quorate.proto.v1.ScanResponse;
-import io.quorate.proto.v1.ScanRequest;
-import io.quorate.proto.v1.ReplicaGrpc;
-import io.quorate.ring.Roster;
-import java.util.Objects;
-import java.util.Map;
-import java.net.InetSocketAddress;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
-import io.grpc.stub.StreamObserver;
-import io.grpc.StatusRuntimeException;
-import io.grpc.Server;
-import io.grpc.Channel;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.grpc.Channel;
+import io.grpc.Server;
+import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
@@ -36,14 +22,25 @@ import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.peer.PeerRequest;
+import io.quorate.proto.kvstore.KVStoreGrpc;
+import io.quorate.proto.kvstore.RingStateRequest;
+import io.quorate.proto.kvstore.RingStateResponse;
+import io.quorate.proto.v1.ReplicaGrpc;
+import io.quorate.proto.v1.ScanRequest;
+import io.quorate.proto.v1.ScanResponse;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import io.quorate.server.grpc.GrpcNodeServer;
 import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.server.grpc.internal.calls.GrpcPeers;
+import io.quorate.server.grpc.internal.calls.NodeReport;
+import io.quorate.server.grpc.internal.server.StoreMessages;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.server.TestAuthority;
 import io.quorate.testkit.internal.server.TestCertificate;
@@ -51,9 +48,12 @@ import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.client.channel.Channels;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -102,7 +102,7 @@ class GrpcPeersTest {
     /** A node as a release up to 0.9.0 shows it: only its ring state tells the release. */
     private static final class Untelling implements AutoCloseable {
         private final GrpcTransport transport = GrpcTransport.create();
-        
+
         private final Server server;
         private volatile int release = 8;
 
@@ -112,7 +112,8 @@ class GrpcPeersTest {
                     .addService(new ReplicaGrpc.ReplicaImplBase() {
                         @Override
                         public void scan(final ScanRequest request, final StreamObserver<ScanResponse> observer) {
-                            final ScanResponse.Builder answer = ReplicaGrpc.newBlockingStub(channel).scan(request).toBuilder();
+                            final ScanResponse.Builder answer =
+                                    ReplicaGrpc.newBlockingStub(channel).scan(request).toBuilder();
                             answer.getPeerBuilder().clearRelease();
                             observer.onNext(answer.build());
                             observer.onCompleted();
@@ -120,9 +121,12 @@ class GrpcPeersTest {
                     })
                     .addService(new KVStoreGrpc.KVStoreImplBase() {
                         @Override
-                        public void getRingState(final RingStateRequest request, final StreamObserver<RingStateResponse> observer) {
-                            
-                            observer.onNext(KVStoreGrpc.newBlockingStub(channel).getRingState(request).toBuilder().setRelease(release).build());
+                        public void getRingState(
+                                final RingStateRequest request, final StreamObserver<RingStateResponse> observer) {
+
+                            observer.onNext(KVStoreGrpc.newBlockingStub(channel).getRingState(request).toBuilder()
+                                    .setRelease(release)
+                                    .build());
                             observer.onCompleted();
                         }
                     })
@@ -150,21 +154,29 @@ class GrpcPeersTest {
     }
 
     private static ScanRequest.Builder fenceWithoutRelease(final String member) {
-        return StoreMessages.of(new PeerRequest.Fence().toCall(new StoreRecord(member, 7, 7, 2, 1, 1), ClusterHistory.UNKNOWN)).toBuilder().clearRelease();
+        return StoreMessages.of(
+                        new PeerRequest.Fence().toCall(new StoreRecord(member, 7, 7, 2, 1, 1), ClusterHistory.UNKNOWN))
+                .toBuilder()
+                .clearRelease();
     }
 
     private static String refusalOf(final Channel channel, final ScanRequest.Builder call) {
-        return String.valueOf(assertThrows(StatusRuntimeException.class, () -> ReplicaGrpc.newBlockingStub(channel).scan(call.build())).getStatus().getDescription());
+        return String.valueOf(assertThrows(StatusRuntimeException.class, () -> ReplicaGrpc.newBlockingStub(channel)
+                        .scan(call.build()))
+                .getStatus()
+                .getDescription());
     }
 
     @Test
     void shouldGetNoVoteFromAPeerUntilItIsUpgradedWhenItRunsAReleaseBeforeTheLast() throws Exception {
-try (Member b = new Member(B, A, NOBODY, 0);
+        try (Member b = new Member(B, A, NOBODY, 0);
                 Untelling old = new Untelling(b)) {
             Poll.until("the peer votes", () -> b.node.standing() == Standing.VOTES);
             try (Member a = new Member(A, B, old.address(), SyncOptions.NEVER);
                     GrpcTransport transport = GrpcTransport.create()) {
-                Poll.until("the node tells why it waits", () -> rosterOf(a).progress().contains(B.name() + " (runs release 8: upgrade it to 0.9.0 first)"));
+                Poll.until("the node tells why it waits", () -> rosterOf(a)
+                        .progress()
+                        .contains(B.name() + " (runs release 8: upgrade it to 0.9.0 first)"));
                 assertEquals(1, rosterOf(a).stores().size());
                 assertTrue(isTooOld(transport, old));
 
@@ -177,7 +189,8 @@ try (Member b = new Member(B, A, NOBODY, 0);
     }
 
     private static boolean isTooOld(final GrpcTransport transport, final Untelling node) throws InterruptedException {
-        final Map<String, NodeReport> reports = NodeReport.ask(transport, List.of(B.withAddress(node.address())), Duration.ofNanos(Wire.PATIENCE_NS));
+        final Map<String, NodeReport> reports =
+                NodeReport.ask(transport, List.of(B.withAddress(node.address())), Duration.ofNanos(Wire.PATIENCE_NS));
         return Objects.requireNonNull(reports.get(B.name())).build().isTooOld();
     }
 
@@ -192,17 +205,23 @@ try (Member b = new Member(B, A, NOBODY, 0);
             final Channel channel = channelTo(transport, a.server.port());
             final Roster before = rosterOf(a);
 
-            assertEquals(B.name() + " runs release 8: upgrade it to 0.9.0 first", refusalOf(channel, fenceWithoutRelease(B.name())));
-            assertEquals(B.name() + " runs a release before 5: upgrade it to 0.9.0 first", refusalOf(channel, fenceWithoutRelease(B.name()).clearHistory()));
+            assertEquals(
+                    B.name() + " runs release 8: upgrade it to 0.9.0 first",
+                    refusalOf(channel, fenceWithoutRelease(B.name())));
+            assertEquals(
+                    B.name() + " runs a release before 5: upgrade it to 0.9.0 first",
+                    refusalOf(channel, fenceWithoutRelease(B.name()).clearHistory()));
             assertEquals(before, rosterOf(a));
 
             old.release = 9;
             final ScanRequest fence = fenceWithoutRelease(B.name()).build();
-            assertTrue(ReplicaGrpc.newBlockingStub(channel).scan(fence).getPeer().getKnowsAsker());
+            assertTrue(
+                    ReplicaGrpc.newBlockingStub(channel).scan(fence).getPeer().getKnowsAsker());
 
             old.release = 8;
             assertTrue(ReplicaGrpc.newBlockingStub(channel).scan(fence).hasPeer(), "one verdict for each connection");
-            assertTrue(refusalOf(channelTo(transport, a.server.port()), fence.toBuilder()).contains("runs release 8"));
+            assertTrue(refusalOf(channelTo(transport, a.server.port()), fence.toBuilder())
+                    .contains("runs release 8"));
         }
     }
 
@@ -213,7 +232,9 @@ try (Member b = new Member(B, A, NOBODY, 0);
             final Channel channel = channelTo(transport, a.server.port());
 
             assertTrue(refusalOf(channel, fenceWithoutRelease(B.name())).contains("cannot be asked for its release"));
-            assertTrue(ReplicaGrpc.newBlockingStub(channel).scan(fenceWithoutRelease("new.example:1").build()).hasPeer());
+            assertTrue(ReplicaGrpc.newBlockingStub(channel)
+                    .scan(fenceWithoutRelease("new.example:1").build())
+                    .hasPeer());
         }
     }
 
@@ -292,7 +313,12 @@ try (Member b = new Member(B, A, NOBODY, 0);
                 0,
                 List.of(),
                 false,
-                null, false, ClusterHistory.UNKNOWN, null, null, 0);
+                null,
+                false,
+                ClusterHistory.UNKNOWN,
+                null,
+                null,
+                0);
         try (GrpcPeers peers =
                 new GrpcPeers(List.of(odd), new GrpcTls(authority.certificate(), own.certificate(), own.key()))) {
             // A member that cannot be dialled now may be the next time, so that it must be asked again.

@@ -1,6 +1,5 @@
 package io.quorate.monitor.internal;
 
-import io.quorate.node.internal.NodeParts;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,6 +14,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.quorate.node.NodeMeter;
 import io.quorate.node.StorageNode;
 import io.quorate.node.internal.AnswerListener;
+import io.quorate.node.internal.NodeParts;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

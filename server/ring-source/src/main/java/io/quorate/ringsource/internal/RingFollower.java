@@ -1,11 +1,11 @@
 package io.quorate.ringsource.internal;
 
-import io.quorate.node.internal.NodeParts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.node.internal.HistoryRecord;
 import io.quorate.node.internal.HistorySource;
 import io.quorate.node.internal.MemberChange;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;

@@ -36,15 +36,12 @@ public interface RingSource extends AutoCloseable {
     boolean publish(RingState next) throws IOException;
 
     /**
-     * Reads what the source remembers of the cluster's history. A source that keeps none cannot stop empty disks from
-     * bootstrapping the cluster again.
+     * Reads what the source remembers of the cluster's history.  It stops empty disks from bootstrapping the cluster again.
      *
      * @return the record; {@link HistoryRecord#EMPTY} if there is none
      * @throws IOException if the source is down, or what it keeps is not a history
      */
-    default HistoryRecord readHistory() throws IOException {
-        return HistoryRecord.EMPTY;
-    }
+    HistoryRecord readHistory() throws IOException;
 
     /**
      * Adds to the history by {@link HistoryRecord#merge}, atomically.
@@ -53,27 +50,21 @@ public interface RingSource extends AutoCloseable {
      * @return the record in force afterwards
      * @throws IOException if the source is down, or may not be written
      */
-    default HistoryRecord rememberHistory(final HistoryRecord more) throws IOException {
-        return HistoryRecord.EMPTY;
-    }
+    HistoryRecord rememberHistory(HistoryRecord more) throws IOException;
 
     /**
      * Deletes the history, so that a new cluster can be bootstrapped here.
      *
      * @throws IOException if the source is down, or may not be written
      */
-    default void forgetHistory() throws IOException {
-        // It keeps none.
-    }
+    void forgetHistory() throws IOException;
 
     /**
      * Where the history is, for operators.
      *
      * @return for example the name of a file
      */
-    default String historyLocation() {
-        return "the history in " + this;
-    }
+    String historyLocation();
 
     /**
      * Reads the ring that a command waits to publish. Nodes never read it, and it may be outdated.
@@ -81,19 +72,16 @@ public interface RingSource extends AutoCloseable {
      * @return the ring, or null
      * @throws IOException if the source is down, or what it keeps is not a ring
      */
-    default @Nullable RingState readWaiting() throws IOException {
-        return null;
-    }
+    @Nullable
+    RingState readWaiting() throws IOException;
 
     /**
      * Replaces the ring that waits to be published, so that another command can resume or cancel that change.
      *
      * @param waiting the ring, or null to delete it
-     * @throws IOException if the source is down, may not be written, or keeps no such ring
+     * @throws IOException if the source is down, or may not be written
      */
-    default void writeWaiting(final @Nullable RingState waiting) throws IOException {
-        throw new IOException(this + " keeps no waiting change");
-    }
+    void writeWaiting(@Nullable RingState waiting) throws IOException;
 
     /**
      * Asks for hints that the ring may have changed. Hints can be missing or needless, so read now and then without one.

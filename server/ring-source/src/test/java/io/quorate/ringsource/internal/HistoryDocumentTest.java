@@ -28,7 +28,7 @@ class HistoryDocumentTest {
     void shouldSkipUnknownFieldsWhenTheFormatIsKnown() throws IOException {
         assertEquals(
                 new HistoryRecord(
-                        new ClusterHistory(new UUID(1, 2), ClusterHistory.Origin.FOUNDED, 2, -1, 7, false),
+                        new ClusterHistory(new UUID(1, 2), ClusterHistory.Origin.FOUNDED, 2, -1, 7, false, 0, 0, 0),
                         List.of(new StoreRecord("a:1", 3, 4, 5, 6, 16))),
                 HistoryDocument.parse(FORMAT_1));
     }
@@ -70,7 +70,10 @@ class HistoryDocumentTest {
                         random.nextInt(4),
                         random.nextLong(),
                         random.nextLong(Long.MAX_VALUE),
-                        random.nextBoolean()),
+                        random.nextBoolean(),
+                        0,
+                        0,
+                        0),
                 IntStream.range(0, random.nextInt(4))
                         .mapToObj(i -> new StoreRecord(
                                 "node-" + i + ":1",

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.HistoryRecord;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingState;
@@ -54,6 +55,36 @@ class RingFollowerTest {
 
         synchronized void away(final boolean isAway) {
             away = isAway;
+        }
+
+        @Override
+        public HistoryRecord readHistory() {
+            return HistoryRecord.EMPTY;
+        }
+
+        @Override
+        public HistoryRecord rememberHistory(final HistoryRecord more) {
+            return HistoryRecord.EMPTY;
+        }
+
+        @Override
+        public void forgetHistory() {
+            // It keeps none.
+        }
+
+        @Override
+        public String historyLocation() {
+            return "nowhere";
+        }
+
+        @Override
+        public @Nullable RingState readWaiting() {
+            return null;
+        }
+
+        @Override
+        public void writeWaiting(final @Nullable RingState waiting) throws IOException {
+            throw new IOException("it keeps no waiting change");
         }
 
         @Override

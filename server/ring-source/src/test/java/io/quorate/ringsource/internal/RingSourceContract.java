@@ -93,7 +93,7 @@ public abstract class RingSourceContract {
             final List<Future<HistoryRecord>> results = new ArrayList<>();
             for (int i = 1; i <= 4; i++) {
                 final HistoryRecord founding = new HistoryRecord(
-                        new ClusterHistory(new UUID(i, i), ClusterHistory.Origin.FOUNDED, 0, 0, 0, false),
+                        new ClusterHistory(new UUID(i, i), ClusterHistory.Origin.FOUNDED, 0, 0, 0, false, 0, 0, 0),
                         List.of(new StoreRecord("a:1", i, i, 1, 1, i)));
                 results.add(threads.submit(() -> {
                     try (RingSource own = open()) {

@@ -58,7 +58,8 @@ public record ClockResetStep(Kind kind, long number, long nowMs, List<PeerEntry>
             final String fingerprint,
             final Consumer<RecordImport.@Nullable Refusal> callback) {
         final RecordImport.Refusal ofRing = new RecordImport(node).check(epoch, fingerprint);
-        final RecordImport.Refusal refusal = ofRing == null ? checkTime(NodeParts.of(node).wallMs()) : ofRing;
+        final RecordImport.Refusal refusal =
+                ofRing == null ? checkTime(NodeParts.of(node).wallMs()) : ofRing;
         if (refusal != null) {
             callback.accept(refusal);
         } else if (kind == Kind.JOIN || kind == Kind.COMMIT) {
@@ -76,7 +77,11 @@ public record ClockResetStep(Kind kind, long number, long nowMs, List<PeerEntry>
             });
         } else {
             // A page in flight may hold an older version from the future, which must still meet the newest.
-            NodeParts.of(node).store().pulls().pages().afterCurrent(() -> changeRecords(NodeParts.of(node).store(), callback));
+            NodeParts.of(node)
+                    .store()
+                    .pulls()
+                    .pages()
+                    .afterCurrent(() -> changeRecords(NodeParts.of(node).store(), callback));
         }
     }
 

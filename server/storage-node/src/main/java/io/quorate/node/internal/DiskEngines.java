@@ -71,11 +71,9 @@ public interface DiskEngines {
      * @param folder where the data is
      * @return its label
      * @throws StoreRefusedException if there is no store in the folder
-     * @throws IOException if the disk fails, or these engines have no labels
+     * @throws IOException if the disk fails
      */
-    default StoreLabel label(final Path folder) throws IOException {
-        throw new StoreRefusedException(getClass().getName() + " cannot tell what " + folder + " holds");
-    }
+    StoreLabel label(Path folder) throws IOException;
 
     /**
      * Opens a backup, or a store that no node uses, to read its records. Changes nothing.
@@ -83,9 +81,7 @@ public interface DiskEngines {
      * @param folder where the data is
      * @return the reader, to be closed by the caller
      * @throws StoreRefusedException if there is no store in the folder, it is in use, or it cannot be opened
-     * @throws IOException if the disk fails, or these engines cannot read
+     * @throws IOException if the disk fails
      */
-    default StoreReader read(final Path folder) throws IOException {
-        throw new StoreRefusedException(getClass().getName() + " cannot read the records of " + folder);
-    }
+    StoreReader read(Path folder) throws IOException;
 }

@@ -62,8 +62,9 @@ public final class InProcessSweep {
             return false;
         }
         // A node may have been starting while the floor rose.
-        final boolean mayPurge =
-                areAll && nodes.stream().allMatch(node -> NodeParts.of(node).store().ballots().get() == floor);
+        final boolean mayPurge = areAll
+                && nodes.stream()
+                        .allMatch(node -> NodeParts.of(node).store().ballots().get() == floor);
         final StorageNode node = nodes.get(position);
         final PageReader.Page page = NodeParts.of(node).store().mayHaveAtomicKeys()
                 ? new PageReader(NodeParts.of(node).store())

@@ -1,12 +1,11 @@
 package io.quorate.node.internal;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Consumer;
-
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.ring.NodeDescriptor;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The network and the timer of a {@link StoreSync}. Nodes call each other only to rebuild, move and repair their data.

@@ -220,11 +220,6 @@ public final class RecordImport {
         return history != null && history.hasOpenClockReset();
     }
 
-    /** {@return for how long the cluster remembers a deleted atomic key, in milliseconds} */
-    public long atomicHorizonMs() {
-        return parts.store().ballots().horizonMs();
-    }
-
     /** Every member records a purge before any tombstone is gone. The clock of a delete may be behind that of a backup. */
     private boolean hasOutlivedGrace(final List<PeerEntry> records, final long backupMs) {
         final long purgedUpTo = parts.store().grace().plainPurgedUpTo();

@@ -69,10 +69,10 @@ public final class StoreSync {
             final Env env,
             final @Nullable HistorySource source) {
         this.network = network;
-final NodeConfig config = node.config();
+        final NodeConfig config = node.config();
         final NodeParts parts = NodeParts.of(node);
-final LocalStore store = parts.store();
-final NodeRing ring = parts.ring();
+        final LocalStore store = parts.store();
+        final NodeRing ring = parts.ring();
         final StoreRoster roster = new StoreRoster(store.engine(), config.selfName(), env, ring::setRoster);
         this.history = new StoreHistory(
                 store.engine(),
@@ -146,10 +146,10 @@ final NodeRing ring = parts.ring();
     }
 
     public PeerNetwork network() {
- return network;
-}
+        return network;
+    }
 
-PeerAnswer answer(final PeerCall call) {
+    PeerAnswer answer(final PeerCall call) {
         return handler.answer(call);
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.rocksdb.internal;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.DiskOptions;
@@ -8,9 +7,9 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
-
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.FakeEnv;

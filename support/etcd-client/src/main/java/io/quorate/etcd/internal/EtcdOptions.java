@@ -45,22 +45,6 @@ public record EtcdOptions(
         }
     }
 
-    /**
-     * Creates options without a password file.
-     *
-     * @param servers the members
-     * @param user the user name, or null
-     * @param password the user's password, or null
-     * @param tls how to encrypt, or null for plaintext
-     */
-    public EtcdOptions(
-            final List<String> servers,
-            final @Nullable String user,
-            final @Nullable String password,
-            final @Nullable Tls tls) {
-        this(servers, user, password, tls, null);
-    }
-
     @Override
     public String toString() {
         return "etcd://" + String.join(",", servers);

@@ -90,6 +90,6 @@ class EtcdAddressesTest {
     }
 
     private static EtcdClient client(final String server, final Hosts hosts) {
-        return new EtcdClient(new EtcdOptions(List.of(server), null, null, null), EtcdListener.NONE, hosts);
+        return new EtcdClient(new EtcdOptions(List.of(server), null, null, null, null), EtcdListener.NONE, hosts);
     }
 }

@@ -49,7 +49,7 @@ class EtcdClientTest {
     @Test
     void shouldLetOnlyOneWriteAfterTheSameRevision() throws Exception {
         try (ServerGroup servers = EtcdServers.start(1, folder, "http");
-                EtcdClient client = connect(new EtcdOptions(servers.addresses(), null, null, null))) {
+                EtcdClient client = connect(new EtcdOptions(servers.addresses(), null, null, null, null))) {
             final long revision = put(client, "first");
 
             assertTrue(replace(client, revision, "second"));
@@ -62,7 +62,7 @@ class EtcdClientTest {
     @Test
     void shouldTellOfChangesSinceARevisionAndOfTheEnd() throws Exception {
         try (ServerGroup servers = EtcdServers.start(1, folder, "http");
-                EtcdClient client = connect(new EtcdOptions(servers.addresses(), null, null, null))) {
+                EtcdClient client = connect(new EtcdOptions(servers.addresses(), null, null, null, null))) {
             final long revision = put(client, "first");
             put(client, "second");
             final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
@@ -114,13 +114,13 @@ class EtcdClientTest {
                 "--key-file=" + certificate.key(),
                 "--trusted-ca-file=" + authority.certificate(),
                 "--client-cert-auth")) {
-            try (EtcdClient client = connect(new EtcdOptions(servers.addresses(), null, null, tls))) {
+            try (EtcdClient client = connect(new EtcdOptions(servers.addresses(), null, null, tls, null))) {
                 put(client, "secret");
                 assertEquals("secret", get(client));
             }
 
             final EtcdOptions stranger =
-                    new EtcdOptions(servers.addresses(), null, null, new EtcdOptions.Tls(null, null, null));
+                    new EtcdOptions(servers.addresses(), null, null, new EtcdOptions.Tls(null, null, null), null);
             assertThrows(EtcdException.class, () -> connect(stranger).close());
         }
     }

@@ -60,7 +60,7 @@ class EtcdLearnerTest {
         try (ServerGroup voter = EtcdServers.start(1, folder, "http")) {
             EtcdServers.requirePassword(voter.addresses().get(0), "root");
             final EtcdOptions both = new EtcdOptions(
-                    List.of(startLearner(code), voter.addresses().get(0)), "root", "root", null);
+                    List.of(startLearner(code), voter.addresses().get(0)), "root", "root", null, null);
             try (EtcdClient client = connect(both)) {
                 put(client, "written");
                 assertEquals("written", get(client));
@@ -82,6 +82,7 @@ class EtcdLearnerTest {
                                 voter.addresses().get(0)),
                         null,
                         null,
+                        null,
                         null))) {
             isLearner.set(true);
 
@@ -94,7 +95,7 @@ class EtcdLearnerTest {
     @Test
     void shouldSayThatNothingWasAppliedWhenOnlyALearnerIsConnected() throws Exception {
         try (EtcdClient client =
-                connect(new EtcdOptions(List.of(startLearner(Status.Code.UNAVAILABLE)), null, null, null))) {
+                connect(new EtcdOptions(List.of(startLearner(Status.Code.UNAVAILABLE)), null, null, null, null))) {
             final EtcdException error = assertThrows(EtcdException.class, () -> put(client, "x"));
 
             assertEquals(EtcdFailure.NOT_SENT, error.failure());

@@ -74,13 +74,13 @@ class EtcdLoginTest {
     void shouldLogInAgainWhenEtcdWasReplacedByOneWithAShorterLog() throws Exception {
         try (ServerGroup servers = EtcdServers.start(1, folder, "http", CHEAP)) {
             final String address = servers.addresses().get(0);
-            try (EtcdClient anybody = connect(new EtcdOptions(servers.addresses(), null, null, null))) {
+            try (EtcdClient anybody = connect(new EtcdOptions(servers.addresses(), null, null, null, null))) {
                 for (int i = 0; i < 30; i++) {
                     put(anybody, "old");
                 }
             }
             EtcdServers.requirePassword(address, PASSWORD);
-            try (EtcdClient client = connect(new EtcdOptions(servers.addresses(), "root", PASSWORD, null))) {
+            try (EtcdClient client = connect(new EtcdOptions(servers.addresses(), "root", PASSWORD, null, null))) {
                 servers.kill();
                 Files.move(folder.resolve("m0"), folder.resolve("lost"));
                 servers.restart();
@@ -105,7 +105,7 @@ class EtcdLoginTest {
         try (ServerGroup servers = EtcdServers.start(
                 1, folder, "http", CHEAP, "--auth-token=jwt,sign-method=HS256,ttl=5s,priv-key=" + key)) {
             EtcdServers.requirePassword(servers.addresses().get(0), PASSWORD);
-            final EtcdOptions options = new EtcdOptions(servers.addresses(), "root", PASSWORD, null);
+            final EtcdOptions options = new EtcdOptions(servers.addresses(), "root", PASSWORD, null, null);
             final Members members = new Members(options, Hosts.SYSTEM, EtcdListener.NONE);
             final Login login = new Login(options, members);
             try {

@@ -47,8 +47,8 @@ class EtcdMembersTest {
                 ServerGroup majority = EtcdServers.start(1, folder, "http")) {
             final List<String> lonely = pair.member(0).addresses();
             final EtcdOptions both =
-                    new EtcdOptions(List.of(lonely.get(0), majority.addresses().get(0)), null, null, null);
-            try (EtcdClient alone = connect(new EtcdOptions(lonely, null, null, null));
+                    new EtcdOptions(List.of(lonely.get(0), majority.addresses().get(0)), null, null, null, null);
+            try (EtcdClient alone = connect(new EtcdOptions(lonely, null, null, null, null));
                     EtcdClient writer = connect(both);
                     EtcdClient reader = connect(both);
                     EtcdClient load = connect(both)) {
@@ -83,7 +83,7 @@ class EtcdMembersTest {
     @Test
     void shouldLeaveAPutInDoubtWhenEtcdIsFull() throws Exception {
         try (ServerGroup servers = EtcdServers.start(1, folder, "http", "--quota-backend-bytes=200000");
-                EtcdClient client = connect(new EtcdOptions(servers.addresses(), null, null, null))) {
+                EtcdClient client = connect(new EtcdOptions(servers.addresses(), null, null, null, null))) {
             final EtcdException full = assertThrows(EtcdException.class, () -> put(client, "x".repeat(300_000)));
 
             assertEquals(EtcdFailure.IN_DOUBT, full.failure());
@@ -94,7 +94,7 @@ class EtcdMembersTest {
     @Test
     void shouldTakeAReplyWhenItIsLargerThanTheUsualLimitOfGrpc() throws Exception {
         try (ServerGroup servers = EtcdServers.start(1, folder, "http");
-                EtcdClient client = connect(new EtcdOptions(servers.addresses(), null, null, null))) {
+                EtcdClient client = connect(new EtcdOptions(servers.addresses(), null, null, null, null))) {
             put(client, "x".repeat(1 << 20));
             final RequestOp read = RequestOp.newBuilder()
                     .setRequestRange(RangeRequest.newBuilder().setKey(EtcdCalls.KEY))

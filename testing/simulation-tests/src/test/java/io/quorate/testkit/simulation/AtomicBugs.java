@@ -356,7 +356,6 @@ final class AtomicBugs {
                     "SILENT_MEMBER_IGNORED",
                     script(PurgeScriptsTest.class, "shouldFreeOnlyTheValueWhenAFormerReplicaIsDown"),
                     in("FloorAgreement", "\"does not answer\"", "null")),
-            
             bug(
                     "PURGE_AMID_A_CHANGE",
                     script(PurgeScriptsTest.class, "shouldPurgeNothingWhenMembersAreChanging"),

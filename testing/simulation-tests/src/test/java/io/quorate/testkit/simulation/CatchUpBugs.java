@@ -54,8 +54,10 @@ final class CatchUpBugs {
             bug(
                     "REPAIR_RESTARTS_THE_SWEEP",
                     script("shouldPaceTheSweepAndEndItWhenComparisonsAndRepairsKeepComing"),
-                    in("ReplicaRepair", "stopComparing(); run(scope, Kind.REPAIR);", "stop(); run(scope, Kind.REPAIR);")),
-            
+                    in(
+                            "ReplicaRepair",
+                            "stopComparing(); run(scope, Kind.REPAIR);",
+                            "stop(); run(scope, Kind.REPAIR);")),
             bug(
                     "UNKNOWN_PART_IS_EQUAL",
                     script("shouldFindAMissedWriteWhenNoScanCoversItsPart"),

@@ -1,12 +1,12 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.message.RepairScope;
 import io.quorate.node.internal.message.RepairState;
@@ -113,7 +113,9 @@ final class CatchUpScriptsTest {
 
     private RepairState repair(final int number, final RepairScope scope) {
         final long before = NodeParts.of(node(number).node).repair(scope).endedCount();
-        for (int second = 0; second < 50 && NodeParts.of(node(number).node).repair(null).endedCount() == before; second++) {
+        for (int second = 0;
+                second < 50 && NodeParts.of(node(number).node).repair(null).endedCount() == before;
+                second++) {
             runSeconds(1);
         }
         assertEquals(before + 1, NodeParts.of(node(number).node).repair(null).endedCount());
@@ -435,8 +437,6 @@ final class CatchUpScriptsTest {
         assertTrue(comparisons[0] > 3 && comparisons[0] < 15, comparisons[0] + " comparisons");
         assertFalse(ageOf(0).isBehind());
     }
-
-    
 
     // ---- tombstones
 

@@ -227,7 +227,9 @@ final class ClusterScriptsTest {
                 null,
                 false,
                 history,
-                null, null, 0);
+                null,
+                null,
+                0);
     }
 
     private boolean hasBegunAJoin(final int node) {

@@ -1,6 +1,5 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -12,6 +11,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.quorum.internal.atomic.Ballots;
 import io.quorate.ring.NodeDescriptor;
@@ -74,7 +74,8 @@ final class FeedScriptsTest {
             ask(write);
             assertEquals(FeedFields.NOTICE_BYTES, next(ALL).valueLength());
         }
-        NodeParts.of(node).forget(new PeerEntry(KEY, false, version.timestamp(), version.writerId(), new byte[0]), new End());
+        NodeParts.of(node)
+                .forget(new PeerEntry(KEY, false, version.timestamp(), version.writerId(), new byte[0]), new End());
         assertEquals(FeedFields.NOTICE_BYTES, next(ALL).valueLength());
 
         ask(TestRequest.of(ReplicaRequest.PREPARE, KEY, new byte[0], version));

@@ -1,6 +1,5 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.MemberChange;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.message.ClusterHistory;
-import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.message.PurgeStep;
 import io.quorate.node.internal.message.RepairScope;
@@ -343,8 +342,8 @@ final class PurgeScriptsTest {
         final ClusterHistory known = ClusterHistory.UNKNOWN
                 .withId(StoreOrigin.of(node(0).facts).history(), ClusterHistory.Origin.FOUNDED)
                 .withPurge(floor);
-        final Function<ClusterHistory, PeerCall> handshake =
-                history -> new PeerCall(caller, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history, null, null, 0);
+        final Function<ClusterHistory, PeerCall> handshake = history -> new PeerCall(
+                caller, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history, null, null, 0);
         NodeParts.of(node(0).node).answer(handshake.apply(known));
         NodeParts.of(node(1).node).answer(handshake.apply(known));
 

@@ -1,6 +1,5 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +11,7 @@ import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.rocksdb.internal.RocksEngines;

@@ -1,6 +1,5 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.internal.NodeParts;
 import io.quorate.node.HashTree;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
@@ -9,6 +8,7 @@ import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.history.StoreHistory;

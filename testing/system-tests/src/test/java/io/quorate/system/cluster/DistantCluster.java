@@ -1,11 +1,11 @@
 package io.quorate.system.cluster;
 
-import io.quorate.node.internal.NodeParts;
 import io.quorate.cli.Cli;
 import io.quorate.cli.PortForward;
 import io.quorate.cli.Program;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.RecordImport;
 import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.RingConfig;

@@ -77,7 +77,7 @@ final class Http2Attacker extends Attacker {
         header(block, ":authority", "localhost");
         header(block, "te", "trailers");
         header(block, "content-type", "application/grpc");
-header(block, "quorate-ring-flags", "255");
+        header(block, "quorate-ring-flags", "255");
         return block.toByteArray();
     }
 

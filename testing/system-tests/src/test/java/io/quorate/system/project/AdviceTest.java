@@ -23,7 +23,6 @@ class AdviceTest {
     private static final Pattern PARAMETER = Pattern.compile("[?&]([a-z-]+)");
     private static final List<String> PAGES = List.of(
             "upgrading",
-            "upgrading-old",
             "client-reference",
             "troubleshooting",
             "client",

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Release 8 does not know the calls of a comparison, and takes them for others. */
+/** A node compares its keys with peers of the last release. */
 @Tag("slow")
-@Tag("old-releases")
+@Tag("full")
 @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
 @Timeout(600)
 final class CatchUpAmidDowngradeIT {
@@ -29,11 +29,11 @@ final class CatchUpAmidDowngradeIT {
 
     @Test
     void shouldCatchUpWhenOnePeerIsOlderAndTheOtherIsDowngradedMeanwhile() throws Exception {
-        final Path eighth = new Release("0a5f0017").jar();
+        final Path last = Release.last().jar();
         try (NodeProcesses nodes = NodeProcesses.withRing(folder, Map.of())) {
             nodes.init(3, "--repair-every=0s");
             nodes.stop(1);
-            nodes.launch(1, eighth, "--repair-every=0s");
+            nodes.launch(1, last, "--repair-every=0s");
             nodes.awaitVotes();
             nodes.stop(2);
             try (QuorateClient client = nodes.client().connect()) {
@@ -45,7 +45,7 @@ final class CatchUpAmidDowngradeIT {
 
             nodes.kill(0);
             assertTrue(nodes.node(2).metric(WRITES) < KEYS);
-            nodes.launch(0, eighth, "--repair-every=0s");
+            nodes.launch(0, last, "--repair-every=0s");
 
             assertTrue(Poll.withinSeconds(180, () -> nodes.node(2).metric(WRITES) == KEYS));
             nodes.awaitVotes();

@@ -14,11 +14,9 @@ public final class Claimant implements BiConsumer<String, LongConsumer>, AutoClo
     private static final Duration TTL = Duration.ofMinutes(1);
 
     private final QuorateClient client;
-    private final int release;
 
-    public Claimant(final String url, final int release) {
+    public Claimant(final String url) {
         this.client = QuorateClient.connect(url);
-        this.release = release;
     }
 
     /** Claims a name, whose start says how. If it wins, it does the work with its token, and releases. */
@@ -28,7 +26,7 @@ public final class Claimant implements BiConsumer<String, LongConsumer>, AutoClo
             lock(name, work);
             return;
         }
-        final AtomicKeys keys = release >= 6 ? client.atomic().withLeaseText("Zoë, 10.0.0.4:80") : client.atomic();
+        final AtomicKeys keys = client.atomic().withLeaseText("Zoë, 10.0.0.4:80");
         keys.acquire(name, TTL, name.startsWith("queue") ? TTL : Duration.ZERO).ifPresent(lease -> {
             try (lease) {
                 work.accept(lease.token());
@@ -42,11 +40,7 @@ public final class Claimant implements BiConsumer<String, LongConsumer>, AutoClo
         final AtomicResult claim = keys.putIfAbsent(name, owner);
         if (claim.applied()) {
             work.accept(claim.value().version().timestamp());
-            if (release >= 5) {
-                keys.release(name, owner);
-            } else {
-                keys.delete(name, claim.value().version());
-            }
+            keys.release(name, owner);
         }
     }
 

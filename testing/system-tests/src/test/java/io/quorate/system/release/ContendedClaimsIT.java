@@ -68,27 +68,11 @@ class ContendedClaimsIT {
         compete(kind + "/new", CLAIMS, TODAY, TODAY, TODAY, TODAY);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"lock", "lease"})
-    @Tag("old-releases")
-    @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
-    void shouldLeaveNobodyInDoubtWhenRivalsRunReleaseFour(final String kind) throws Exception {
-        compete(kind + "/mixed", CLAIMS, TODAY, 4, TODAY, 4);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"lock", "lease"})
-    @Tag("old-releases")
-    @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
-    void shouldLeaveNobodyInDoubtWhenRivalsRunReleaseSix(final String kind) throws Exception {
-        compete(kind + "/sixth", CLAIMS, TODAY, 6, TODAY, 6);
-    }
-
     @Test
-    @Tag("old-releases")
+    @Tag("full")
     @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
-    void shouldServeOneAtATimeWhenWaitersOfFourReleasesShareAQueue() throws Exception {
-        compete("queue", 600, 4, 5, 6, TODAY);
+    void shouldServeOneAtATimeWhenWaitersOfTwoReleasesShareAQueue() throws Exception {
+        compete("queue", 600, TODAY - 1, TODAY, TODAY - 1, TODAY);
 
         assertEquals(600, wins.get());
     }
@@ -125,8 +109,8 @@ class ContendedClaimsIT {
     private BiConsumer<String, LongConsumer> connect(final int release) throws Exception {
         final String url = "quorate://" + nodes.target();
         final Object client = release == TODAY
-                ? new Claimant(url, release)
-                : ReleasedClient.load(Release.all().get(release - 1).jar(), Claimant.class, url, release);
+                ? new Claimant(url)
+                : ReleasedClient.load(Release.last().jar(), Claimant.class, url);
         clients.add((AutoCloseable) client);
         return (BiConsumer<String, LongConsumer>) client;
     }

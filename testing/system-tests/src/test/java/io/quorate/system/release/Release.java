@@ -29,6 +29,10 @@ record Release(String name) {
         }
     }
 
+    static Release last() {
+        return all().get(all().size() - 1);
+    }
+
     /** All but the first, whose nodes kept their keys in memory and which had no Redis replicas. */
     static List<Release> withStoredData() {
         final List<Release> all = all();

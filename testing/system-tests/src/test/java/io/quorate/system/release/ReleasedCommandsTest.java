@@ -25,28 +25,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scripts written for any release keep working: the options, exit codes, output and files of today's commands, against those in its fixture. */
+/** Scripts written for the last release keep working: the options, exit codes, output and files of today's commands, against those in its fixture. */
 @Tag("slow")
 class ReleasedCommandsTest {
 
-    private static final String RELEASES = "io.quorate.system.release.Release#all";
     private static final List<String> RUNS = List.of("run", "closed", "shard-1", "shard-2");
     private static final List<String> FOLDERS =
             List.of("run", "closed", "shard-1", "shard-2", "merged", "load", "sweep", "search", "traced");
 
-    /** The default is 1 still, but the option has to know whether it was given. */
-    private static final String EPOCH_DEFAULT = "quorate node sets --epoch to 1";
-
-    /** For three replicas they are 2 still. With more, quorums of 2 could miss each other. */
-    private static final String QUORUM_DEFAULTS = ".* sets --(read|write)-quorum to 2";
-
-    /** With auto, those 5 s of warm-up and the measured operations are the same still. Another load comes before them. */
-    private static final String WARMUP_DEFAULT = "sets --warmup to 5s";
+    /** The changelog has the step. */
+    private static final String REMOVED = "--prepare-sets";
 
     /** A run has this member only if its operations started late, which depends on the machine. */
     private static final String ONLY_IF_LATE = "timesHoldUpTo";
@@ -92,17 +85,13 @@ class ReleasedCommandsTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void shouldAcceptEveryOptionWithItsDefaultWhenAReleaseDid(final Release release) throws Exception {
-        final List<String> then = Files.readAllLines(release.unpack(temp).resolve("options.txt"));
+    @Test
+    void shouldAcceptEveryOptionWithItsDefaultWhenAReleaseDid() throws Exception {
+        final List<String> then = Files.readAllLines(Release.last().unpack(temp).resolve("options.txt"));
         final Set<String> now = Set.copyOf(OptionList.facts());
 
         final List<String> lost = then.stream()
-                .filter(fact ->
-                        !now.contains(fact) && !fact.contains(OptionList.REQUIRES) && !fact.equals(EPOCH_DEFAULT))
-                .filter(fact -> !fact.endsWith(WARMUP_DEFAULT))
-                .filter(fact -> !fact.matches(QUORUM_DEFAULTS) && !isFurtherParameter(fact))
+                .filter(fact -> !now.contains(fact) && !fact.contains(OptionList.REQUIRES) && !fact.contains(REMOVED))
                 .toList();
         final List<String> newlyRequired = now.stream()
                 .filter(fact -> fact.contains(OptionList.REQUIRES) && !then.contains(fact))
@@ -111,11 +100,6 @@ class ReleasedCommandsTest {
 
         assertEquals(List.of(), lost);
         assertEquals(List.of(), newlyRequired);
-    }
-
-    /** One parameter takes both the key and the value of a put now. The commands of the fixture show that it works. */
-    private static boolean isFurtherParameter(final String fact) {
-        return fact.equals("quorate put takes parameter 1");
     }
 
     @ParameterizedTest
@@ -131,10 +115,9 @@ class ReleasedCommandsTest {
                 plain, Commands.expect(ExitCode.OK, line + " --config", ofRun).out());
     }
 
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void shouldEndAndPrintAsAReleaseDidWhenItsCommandsAreRepeated(final Release release) throws IOException {
-        final Path outputs = release.unpack(temp).resolve("output");
+    @Test
+    void shouldEndAndPrintAsAReleaseDidWhenItsCommandsAreRepeated() throws IOException {
+        final Path outputs = Release.last().unpack(temp).resolve("output");
         final List<String> lost = new ArrayList<>();
 
         for (int i = 0; i < CALLS.size() && Files.exists(outputs.resolve((i + 1) + ".txt")); i++) {
@@ -160,16 +143,13 @@ class ReleasedCommandsTest {
         assertEquals(List.of(), lost);
     }
 
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void shouldWriteEveryFileMemberAndColumnWhenAReleaseDid(final Release release) throws IOException {
-        final Path fixture = release.unpack(temp);
+    @Test
+    void shouldWriteEveryFileMemberAndColumnWhenAReleaseDid() throws IOException {
+        final Path fixture = Release.last().unpack(temp);
         final List<String> lost = new ArrayList<>();
 
         for (final String folder : FOLDERS) {
-            if (folder.equals("traced") && !release.isSinceAtomicKeys()) {
-                continue;
-            }
+
             try (Stream<Path> files = Files.list(fixture.resolve(folder))) {
                 for (final Path then : files.toList()) {
                     final String name = fixture.relativize(then).toString();
@@ -188,25 +168,17 @@ class ReleasedCommandsTest {
         assertEquals(List.of(), lost);
     }
 
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void shouldFindNoDifferentOptionWhenARunOfAReleaseIsRepeated(final Release release) throws IOException {
-        final Path fixture = release.unpack(temp);
+    @Test
+    void shouldFindNoDifferentOptionWhenARunOfAReleaseIsRepeated() throws IOException {
+        final Path fixture = Release.last().unpack(temp);
 
         for (final String run : RUNS) {
-            // This one has --workload ycsb-a, which stood for another load in the first releases. compare must say so.
-            final List<String> expected = run.equals("closed") && !release.isSinceAtomicKeys()
-                    ? List.of("--key-dist: zipf:0.99", "--value-size: 128")
-                    : List.of();
-            final List<String> found = differingOptions(fixture.resolve(run), today.resolve(run)).stream()
-                    .map(difference -> difference.replaceFirst(" in .*", ""))
-                    .toList();
-            assertEquals(expected, found, run);
+            assertEquals(List.of(), differingOptions(fixture.resolve(run), today.resolve(run)), run);
         }
         final String others = differingOptions(fixture.resolve("closed"), today.resolve("run"))
                 .toString();
-        final String distribution = release.isSinceAtomicKeys() ? "--key-dist: " : "--key-dist: zipf:0.99 in";
-        assertTrue(others.contains("--mix: get=50,put=50 in") && others.contains(distribution), others);
+
+        assertTrue(others.contains("--mix: get=50,put=50 in") && others.contains("--key-dist: "), others);
     }
 
     /** The machine that made the fixture is another one, which compare rightly objects to as well. */
@@ -220,7 +192,7 @@ class ReleasedCommandsTest {
     private static List<String> shapes(final String output) {
         final String text = output.replace(today + File.separator, "");
         // The member of a fixture has a name that is not its address.
-        return text.replaceAll(", (reached at|dialled as) \\S+", "")
+        return text.replaceAll(", reached at \\S+", "")
                 .replaceAll("[\\w.]+:\\d{4,5}\\b", "ADDRESS")
                 .replaceAll("(?m)^(commit +ADDRESS +)\\w+$", "$1COMMIT")
                 .replaceAll("(?m)^(space +ADDRESS +)[\\d.,]+ \\w+ of [\\d.,]+ \\w+", "$1SIZE of SIZE")

@@ -3,31 +3,38 @@ package io.quorate.system.release;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.AtomicKeys;
 import io.quorate.AtomicValue;
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
+import io.quorate.cli.Cli;
 import io.quorate.cli.TestNodes;
 import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.error.UnsupportedException;
 import io.quorate.node.SyncOptions;
 import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.RingConfig;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.server.NodeServer;
 import io.quorate.server.NodeServerBuilder;
+import io.quorate.server.NodeStartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -258,6 +265,66 @@ class ReleasedDataIT {
             assertFalse(Files.exists(waiting.resolve("ring.json.waiting")));
             assertEquals("kept", get(ExitCode.OK, node.address(), "before-change"));
         }
+    }
+
+    @Test
+    void shouldNameTheStepAndThenServeAtomicKeysWhenAFolderIsOfReleaseTwo() throws Exception {
+        final Path fixture = Release.withStoredData().get(0).unpack(temp);
+        final Path properties = fixture.resolve("data/store.properties");
+        try (NodeServer node = onData(fixture).start()) {
+            node.awaitReady(START_LIMIT);
+            try (QuorateClient client = connect("quorate://" + node.address())) {
+                final String refusal = assertThrows(UnsupportedException.class, () -> client.atomic()
+                                .put("key", ""))
+                        .getMessage();
+                assertTrue(refusal.contains("restart one with --atomic"), refusal);
+            }
+        }
+        assertTrue(Files.readAllLines(properties).contains("format=1"));
+
+        try (NodeServer node = onData(fixture).atomicKeys(true).start()) {
+            node.awaitReady(START_LIMIT);
+            try (QuorateClient client = connect("quorate://" + node.address())) {
+                assertTrue(client.atomic().putIfAbsent("key", "atomic").applied());
+            }
+        }
+        assertTrue(Files.readAllLines(properties).contains("format=2"));
+    }
+
+    /** In this fixture, release 2 has stored the key in {@code stored}. In copies of that, release 3 has run, or release 2 has deleted the key. */
+    @Test
+    void shouldNameAKeyAndRefuseToHideItWhenItsNameIsNowReserved() throws Exception {
+        final Path fixture = new Release("reserved-names").unpack(temp);
+        final String key = HexFormat.of().formatHex(AtomicNames.stateOf(new byte[] {'k'}));
+        final Path stored = fixture.resolve("stored");
+
+        final Exception refusal =
+                assertThrows(NodeStartException.class, () -> alone(stored).start());
+        assertTrue(String.valueOf(refusal.getMessage()).contains(key), refusal::toString);
+        assertNames(key, Commands.expect(ExitCode.USAGE, "cluster restore --dry-run", stored));
+        assertNames(key, Commands.expect(ExitCode.OK, "cluster restore --dry-run --accept-loss", stored));
+
+        final Path deleted = fixture.resolve("deleted");
+        assertNames("0 values and 0 tombstones", Commands.expect(ExitCode.OK, "cluster restore --dry-run", deleted));
+        for (final Path data : List.of(fixture.resolve("hidden"), deleted)) {
+            try (NodeServer node = alone(data).start()) {
+                node.awaitReady(START_LIMIT);
+            }
+        }
+        assertNames("0 keys", Commands.expect(ExitCode.OK, "node check --data", deleted));
+    }
+
+    private static void assertNames(final String text, final Cli.Result result) {
+        assertTrue((result.out() + result.err()).contains(text), result::toString);
+    }
+
+    private static NodeServerBuilder alone(final Path data) {
+        return NodeServer.builder()
+                .listen("127.0.0.1:0")
+                .advertise("fixture.invalid:7001")
+                .placement(RingConfig.DEFAULT.withReplicationFactor(1))
+                .data(data)
+                .warmup(Duration.ZERO);
     }
 
     /** The builder that {@code quorate node} fills in too. */

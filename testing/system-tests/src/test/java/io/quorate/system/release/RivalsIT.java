@@ -30,8 +30,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many clients on one key of real nodes. */
 @Tag("slow")
@@ -87,16 +85,15 @@ class RivalsIT {
                 connect(NodeProcesses.client(nodes.target())).get("counter").number());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {5, 6, 7, 8, 9})
-    @Tag("old-releases")
+    @Test
+    @Tag("full")
     @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
     @SuppressWarnings("unchecked") // that is what QueueRival implements
-    void shouldFailNoCallWhenOlderClientsMeetAQueue(final int release) throws Exception {
-        // Its random pauses can outlast the default timeout on a busy machine, also among clients of its own release.
+    void shouldFailNoCallWhenOlderClientsMeetAQueue() throws Exception {
+        // For cold code on a busy machine.
         final String url = nodes.url() + "?timeout=10s&dial-timeout=30s";
-        final Consumer<String> older = (Consumer<String>)
-                ReleasedClient.load(Release.all().get(release - 1).jar(), QueueRival.class, url);
+        final Consumer<String> older =
+                (Consumer<String>) ReleasedClient.load(Release.last().jar(), QueueRival.class, url);
         clients.add((AutoCloseable) older);
         final AtomicBoolean isDone = new AtomicBoolean();
         final AtomicLong count = new AtomicLong();
@@ -125,17 +122,16 @@ class RivalsIT {
     }
 
     @Test
-    @Tag("old-releases")
+    @Tag("full")
     @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
     @SuppressWarnings("unchecked") // that is what LimiterRival implements
-    void shouldAllowExactlyTheLimitWhenLimitersOfRelease7TakePart() throws Exception {
+    void shouldAllowExactlyTheLimitWhenLimitersOfTheLastReleaseTakePart() throws Exception {
         final String url = nodes.url() + "?timeout=10s&dial-timeout=30s";
         final List<Callable<Long>> work = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             final Predicate<String> limiter = i % 2 == 0
                     ? new LimiterRival(url)
-                    : (Predicate<String>)
-                            ReleasedClient.load(Release.all().get(6).jar(), LimiterRival.class, url);
+                    : (Predicate<String>) ReleasedClient.load(Release.last().jar(), LimiterRival.class, url);
             clients.add((AutoCloseable) limiter);
             work.add(() -> IntStream.range(0, LimiterRival.LIMIT)
                     .filter(call -> limiter.test("ada"))

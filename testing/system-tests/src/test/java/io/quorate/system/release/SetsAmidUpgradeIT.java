@@ -20,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,9 +27,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients of releases 4 to 6 increment a key that today's client sets, while the nodes are upgraded, and go back. */
+/** Clients of the last release increment a key that today's client sets, while the nodes are upgraded, and go back. */
 @Tag("slow")
-@Tag("old-releases")
+@Tag("full")
 @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class SetsAmidUpgradeIT {
@@ -41,8 +40,7 @@ final class SetsAmidUpgradeIT {
     private static final int ROUNDS = 100;
 
     private final Path today = Path.of(System.getProperty("quorate.jar"));
-    private final Path fifth = Release.all().get(4).jar();
-    private final Path sixth = Release.all().get(5).jar();
+    private final Path last = Release.last().jar();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Function<String, OptionalLong>> incrementers = new ArrayList<>();
     private final AtomicLong finishedSet = new AtomicLong();
@@ -65,9 +63,8 @@ final class SetsAmidUpgradeIT {
         nodes.awaitVotes();
         final String url = "quorate://" + nodes.target() + "?timeout=60s&dial-timeout=60s";
         client = QuorateClient.connect(url);
-        for (final Release release : Release.all().subList(3, 6)) {
-            incrementers.add(
-                    (Function<String, OptionalLong>) ReleasedClient.load(release.jar(), Incrementer.class, url));
+        for (int i = 0; i < 2; i++) {
+            incrementers.add((Function<String, OptionalLong>) ReleasedClient.load(last, Incrementer.class, url));
         }
     }
 
@@ -83,8 +80,7 @@ final class SetsAmidUpgradeIT {
 
     @Test
     void shouldBuildOnNoReplacedValueWhenOlderClientsIncrement() throws Exception {
-        start(fifth);
-        assertEquals(2, phasesOfASet());
+        start(last);
 
         restartAll(today);
         assertTrue(Poll.withinSeconds(120, () -> phasesOfASet() == 1));
@@ -93,32 +89,19 @@ final class SetsAmidUpgradeIT {
             race();
         }
 
-        restartAll(today, "--prepare-sets");
-        assertTrue(Poll.withinSeconds(120, () -> phasesOfASet() == 2));
-        restartAll(fifth);
+        restartAll(last);
+        assertTrue(Poll.withinSeconds(120, () -> phasesOfASet() == 1));
 
         System.out.println(sums + " increments beside sets succeeded, and " + doubts + " were in doubt");
         assertTrue(sums.get() > doubts.get());
     }
 
-    @Test
-    void shouldNeedNoFurtherStepWhenNodesOfReleaseSixAreUpgradedAndGoBack() throws Exception {
-        start(sixth);
-        assertTrue(Poll.withinSeconds(120, () -> phasesOfASet() == 1));
-
-        for (final Path jar : List.of(today, sixth)) {
-            restartAll(jar);
-            assertTrue(Poll.withinSeconds(120, () -> phasesOfASet() == 1));
-        }
-        assertTrue(sums.get() > doubts.get());
-    }
-
-    private void restartAll(final Path jar, final String... options) throws Exception {
+    private void restartAll(final Path jar) throws Exception {
         for (int number = 0; number < NodeProcesses.COUNT; number++) {
             final int restarted = number;
             final Future<?> restart = threads.submit(() -> {
                 nodes.stop(restarted);
-                launch(restarted, jar, options).awaitErr(" votes: ");
+                launch(restarted, jar).awaitErr(" votes: ");
                 return null;
             });
             for (int round = 0; round < ROUNDS; round += restart.isDone() ? 1 : 0) {
@@ -131,14 +114,8 @@ final class SetsAmidUpgradeIT {
         }
     }
 
-    private Program launch(final int number, final Path jar, final String... options) throws IOException {
-        return nodes.launch(
-                number,
-                jar,
-                Stream.concat(
-                                Stream.of("--peers=" + nodes.target(), "--warmup=0s", "--data=data-{n}"),
-                                Stream.of(options))
-                        .toArray(String[]::new));
+    private Program launch(final int number, final Path jar) throws IOException {
+        return nodes.launch(number, jar, "--peers=" + nodes.target(), "--warmup=0s", "--data=data-{n}");
     }
 
     /** The second increment skips its prepare, since its client has written last, as far as it knows. */

@@ -1,7 +1,7 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.internal.NodeParts;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.message.RepairScope;
 import io.quorate.testkit.check.AtomicOperation;
 import io.quorate.testkit.internal.SeededRandom;
@@ -180,7 +180,8 @@ final class Accidents {
     /** Until then, a write that only the latest snapshot has may turn up at any time. */
     private void repair() {
         for (final SimulatedNode member : members) {
-            final long ended = NodeParts.of(member.node()).repair(RepairScope.DEFAULT).endedCount();
+            final long ended =
+                    NodeParts.of(member.node()).repair(RepairScope.DEFAULT).endedCount();
             cluster.runUntil(
                     "a repair has ended",
                     SimulatedCluster.STEP_TIMEOUT_NS,

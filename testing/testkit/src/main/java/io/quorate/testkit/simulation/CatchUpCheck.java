@@ -48,7 +48,6 @@ final class CatchUpCheck {
 
     private final SimulatedWorld world;
     private final SimulatedCluster cluster;
-    
 
     /** For each node, the contents of all voters at the times at which it may have begun a comparison. */
     private final Map<String, NavigableMap<Long, Map<String, Contents>>> pasts = new TreeMap<>();
@@ -62,7 +61,7 @@ final class CatchUpCheck {
         this.world = world;
         this.cluster = cluster;
         final SeededRandom random = world.random("catch-up");
-final boolean hasTrees = random.below(SEEDS_PER_TREE) == 0;
+        final boolean hasTrees = random.below(SEEDS_PER_TREE) == 0;
         for (final SimulatedNode node : cluster.nodes()) {
             pasts.put(node.name(), new TreeMap<>());
             node.compareOften(
@@ -73,7 +72,7 @@ final boolean hasTrees = random.below(SEEDS_PER_TREE) == 0;
     }
 
     /** A comparison begins with a handshake. */
-void onCall(final SimulatedNode caller, final PeerCall call) {
+    void onCall(final SimulatedNode caller, final PeerCall call) {
         if (call.ranges() == null && call.start().length == 0 && call.keys().isEmpty()) {
             final Map<String, Contents> all = new TreeMap<>();
             cluster.nodes().stream()
@@ -81,7 +80,6 @@ void onCall(final SimulatedNode caller, final PeerCall call) {
                     .forEach(node -> all.put(node.name(), contentsOf(node)));
             pastOf(caller).putIfAbsent(world.nowNs(), all);
         }
-        
     }
 
     private NavigableMap<Long, Map<String, Contents>> pastOf(final SimulatedNode node) {

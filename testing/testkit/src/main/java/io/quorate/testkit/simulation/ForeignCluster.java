@@ -1,10 +1,10 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.internal.NodeParts;
 import io.quorate.node.NodeReply;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.message.PeerCall;

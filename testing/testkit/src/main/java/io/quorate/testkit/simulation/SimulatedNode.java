@@ -1,12 +1,12 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.internal.NodeParts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.ServedEpoch;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.message.ClusterHistory;
@@ -262,9 +262,9 @@ final class SimulatedNode {
     }
 
     /** What the node tells a peer of its cluster's history. */
-ClusterHistory clusterHistory() {
-return up ? Objects.requireNonNull(NodeParts.of(node).history()).get() : ClusterHistory.UNKNOWN;
-}
+    ClusterHistory clusterHistory() {
+        return up ? Objects.requireNonNull(NodeParts.of(node).history()).get() : ClusterHistory.UNKNOWN;
+    }
 
     private SimulatedEnv sameAtEachStart() {
         return new SimulatedEnv(world, name(), process, clock, new SeededRandom(number));

@@ -1,12 +1,12 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.node.internal.message.PeerResult;
-import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PeerResult;
+import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.ring.StoreRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,8 +52,8 @@ final class SimulatedPeers implements PeerNetwork {
     public void call(final String member, final PeerCall call, final Callback callback) {
         final CatchUpCheck check = self.catchUp();
         if (check != null) {
-check.onCall(self, call);
-}
+            check.onCall(self, call);
+        }
         final SimulatedNode other = named(member);
         final boolean[] ended = new boolean[1];
         final SimulatedNetwork.Link there = link(other, true, other);
@@ -105,7 +105,8 @@ check.onCall(self, call);
 
     private void serve(final SimulatedNode other, final PeerCall call, final Consumer<PeerAnswer> sink) {
         if (bug == PlantedBug.FENCE_AFTER_PULL && call.fence()) {
-            final PeerAnswer before = other.answer(new PeerRequest.Handshake(false).toCall(call.from(), call.history()));
+            final PeerAnswer before =
+                    other.answer(new PeerRequest.Handshake(false).toCall(call.from(), call.history()));
             if (before != null) {
                 sink.accept(with(before, before.remembered(), true, before.result()));
             }
@@ -117,20 +118,32 @@ check.onCall(self, call);
             after(TIMEOUT_NS / 10, () -> {
                 final PeerAnswer fenced = other.answer(fenceFor(call));
                 if (fenced != null) {
-                    sink.accept(with(fenced, fenced.remembered(), fenced.knowsAsker(), new PeerResult.Page(entries, PeerResult.checksumOf(entries), null, false)));
+                    sink.accept(with(
+                            fenced,
+                            fenced.remembered(),
+                            fenced.knowsAsker(),
+                            new PeerResult.Page(entries, PeerResult.checksumOf(entries), null, false)));
                 }
             });
         } else if (bug == PlantedBug.PURGE_UNCONFIRMED && !call.keys().isEmpty() && !call.forgets()) {
             final PeerAnswer answer = other.answer(call);
             if (answer != null) {
-                final PeerResult echo = call.ranges() == null ? new PeerResult.Held(call.keys(), PeerResult.checksumOf(call.keys())) : answer.result();
-sink.accept(with(answer, answer.remembered(), answer.knowsAsker(), answer.result() instanceof PeerResult.Refused ? answer.result() : echo));
+                final PeerResult echo = call.ranges() == null
+                        ? new PeerResult.Held(call.keys(), PeerResult.checksumOf(call.keys()))
+                        : answer.result();
+                sink.accept(with(
+                        answer,
+                        answer.remembered(),
+                        answer.knowsAsker(),
+                        answer.result() instanceof PeerResult.Refused ? answer.result() : echo));
             }
         } else if (bug == PlantedBug.FENCE_WITHOUT_SOURCES && isHandshakeOfAJoin(call)) {
             serve(other, fenceFor(call), sink);
         } else if (bug == PlantedBug.JOIN_BY_OLD_RING || bug == PlantedBug.PURGE_NOT_REMEMBERED) {
-            final PeerAnswer answer =
-                    other.answer(bug == PlantedBug.PURGE_NOT_REMEMBERED ? PeerRequest.of(call).toCall(call.from(), withoutPurge(call.history())) : call);
+            final PeerAnswer answer = other.answer(
+                    bug == PlantedBug.PURGE_NOT_REMEMBERED
+                            ? PeerRequest.of(call).toCall(call.from(), withoutPurge(call.history()))
+                            : call);
             if (answer != null) {
                 sink.accept(withoutWarning(answer));
             }
@@ -138,8 +151,7 @@ sink.accept(with(answer, answer.remembered(), answer.knowsAsker(), answer.result
             final PeerAnswer answer = other.answer(call);
             if (answer != null) {
                 final boolean forgets = bug == PlantedBug.ROLLBACK_NOT_NOTICED && call.votes();
-                sink.accept(
-                        forgets ? with(answer, null, answer.knowsAsker(), answer.result()) : answer);
+                sink.accept(forgets ? with(answer, null, answer.knowsAsker(), answer.result()) : answer);
             }
         }
     }
@@ -161,10 +173,17 @@ sink.accept(with(answer, answer.remembered(), answer.knowsAsker(), answer.result
                 answer.standing(),
                 answer.isNew(),
                 answer.hasVoted(),
-                answer.remembered(), answer.rememberedMark(), answer.knowsAsker(), hidesRing ? self.epoch() : answer.ringEpoch(),
-hidesRing ? Objects.requireNonNull(self.ringState().fingerprintText()) : answer.fingerprint(), bug == PlantedBug.PURGE_NOT_REMEMBERED ? withoutPurge(history) : history,
-answer.tombstoneGraceMs(), answer.atomicHorizonMs(), answer.wallMs(), answer.result());
-}
+                answer.remembered(),
+                answer.rememberedMark(),
+                answer.knowsAsker(),
+                hidesRing ? self.epoch() : answer.ringEpoch(),
+                hidesRing ? Objects.requireNonNull(self.ringState().fingerprintText()) : answer.fingerprint(),
+                bug == PlantedBug.PURGE_NOT_REMEMBERED ? withoutPurge(history) : history,
+                answer.tombstoneGraceMs(),
+                answer.atomicHorizonMs(),
+                answer.wallMs(),
+                answer.result());
+    }
 
     private static ClusterHistory withoutPurge(final ClusterHistory history) {
         return new ClusterHistory(
@@ -173,7 +192,10 @@ answer.tombstoneGraceMs(), answer.atomicHorizonMs(), answer.wallMs(), answer.res
                 history.writeQuorum(),
                 0,
                 history.lossAcceptedMs(),
-                history.allowsAtomicKeys());
+                history.allowsAtomicKeys(),
+                0,
+                0,
+                0);
     }
 
     private static PeerAnswer with(
@@ -181,7 +203,21 @@ answer.tombstoneGraceMs(), answer.atomicHorizonMs(), answer.wallMs(), answer.res
             final @Nullable StoreRecord remembered,
             final boolean knowsAsker,
             final PeerResult result) {
-        return new PeerAnswer(answer.self(), answer.standing(), answer.isNew(), answer.hasVoted(), remembered, answer.rememberedMark(), knowsAsker, answer.ringEpoch(), answer.fingerprint(), answer.history(), answer.tombstoneGraceMs(), answer.atomicHorizonMs(), answer.wallMs(), result);
+        return new PeerAnswer(
+                answer.self(),
+                answer.standing(),
+                answer.isNew(),
+                answer.hasVoted(),
+                remembered,
+                answer.rememberedMark(),
+                knowsAsker,
+                answer.ringEpoch(),
+                answer.fingerprint(),
+                answer.history(),
+                answer.tombstoneGraceMs(),
+                answer.atomicHorizonMs(),
+                answer.wallMs(),
+                result);
     }
 
     private static PeerCall fenceFor(final PeerCall call) {

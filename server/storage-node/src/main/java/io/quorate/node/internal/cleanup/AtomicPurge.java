@@ -1,8 +1,8 @@
 package io.quorate.node.internal.cleanup;
 
-import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.message.PurgeStep;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.PeerRequest.PurgeAtomic;
@@ -174,7 +174,10 @@ final class AtomicPurge implements Stage {
             } else {
                 held.add(members.self(), own);
                 // A member that was asked about no key has answered about strays.
-answered.answers().forEach((member, answer) -> held.add(member, answer.result() instanceof PeerResult.Records told ? told.entries() : List.of()));
+                answered.answers()
+                        .forEach((member, answer) -> held.add(
+                                member,
+                                answer.result() instanceof PeerResult.Records told ? told.entries() : List.of()));
                 purge(held, members, then);
             }
         });

@@ -1,9 +1,9 @@
 package io.quorate.node.internal.cleanup;
 
-import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.message.PurgeLimits;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.store.LocalStore;
@@ -67,8 +67,7 @@ final class FloorAgreement {
         long wantedMs = store.wallMs() - store.ballots().horizonMs();
         String late = null;
         for (final PeerAnswer answer : members.answers().values()) {
-            lowestFloor = PurgeLimits.min(
-                    lowestFloor, answer.history().purgedUpTo());
+            lowestFloor = PurgeLimits.min(lowestFloor, answer.history().purgedUpTo());
             wantedMs = Math.min(wantedMs, answer.wallMs() - answer.atomicHorizonMs());
             if (store.wallMs() - answer.wallMs() > store.ballots().horizonMs()) {
                 late = "the clock of " + answer.member() + " is behind that of " + members.self();
@@ -118,7 +117,7 @@ final class FloorAgreement {
         if (answer == null) {
             return "does not answer";
         }
-        
+
         if (answer.atomicHorizonMs() == NodeConfig.KEEP_TOMBSTONES) {
             return "keeps all tombstones";
         }

@@ -6,7 +6,6 @@ import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.ClusterHistory.Origin;
 import io.quorate.ring.StoreRecord;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether another store, or the record in the ring's source, belongs to the same cluster as this store.
@@ -56,7 +55,7 @@ public final class ClusterIdentity {
         if (!(areTheirsSettled && history.isSettled()) && !isRelated(theirs, stores, hasVoted)) {
             return false;
         }
-        
+
         if (areTheirsSettled && !history.isSettled() && (hasVoted || knowsAnyOf(stores))) {
             // Stores first: a peer that learns the ID from this store must get the initial members with it.
             roster.learn(stores);
@@ -67,8 +66,7 @@ public final class ClusterIdentity {
     }
 
     /** Decides for two stores of which at least one has no ID. */
-    private boolean isRelated(
-            final ClusterHistory theirs, final List<StoreRecord> stores, final boolean hasVoted) {
+    private boolean isRelated(final ClusterHistory theirs, final List<StoreRecord> stores, final boolean hasVoted) {
         if (knowsAnyOf(stores)) {
             return true;
         }

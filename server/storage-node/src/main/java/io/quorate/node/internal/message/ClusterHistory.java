@@ -3,7 +3,6 @@ package io.quorate.node.internal.message;
 import io.quorate.ring.RingConfig;
 import java.util.Objects;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What every store of a cluster remembers of the cluster's past. Every call between nodes carries it. Its facts move in
@@ -35,7 +34,8 @@ public record ClusterHistory(
         long clockReset) {
 
     /** Nothing is known. */
-    public static final ClusterHistory UNKNOWN = new ClusterHistory(new UUID(0, 0), Origin.PROPOSED, 0, 0, 0, false);
+    public static final ClusterHistory UNKNOWN =
+            new ClusterHistory(new UUID(0, 0), Origin.PROPOSED, 0, 0, 0, false, 0, 0, 0);
 
     /** How a cluster got its ID. */
     public enum Origin {
@@ -56,50 +56,6 @@ public record ClusterHistory(
             throw new IllegalArgumentException(
                     "writeQuorum=" + writeQuorum + " must be 0 to " + RingConfig.MAX_REPLICATION_FACTOR);
         }
-    }
-
-    /**
-     * Creates a history whose clock was never reset.
-     *
-     * @param id as above
-     * @param origin as above
-     * @param writeQuorum as above
-     * @param purgedUpTo as above
-     * @param lossAcceptedMs as above
-     * @param allowsAtomicKeys as above
-     * @param plainPurgedUpTo as above
-     * @param confirmedFloor as above
-     */
-    public ClusterHistory(
-            final UUID id,
-            final Origin origin,
-            final int writeQuorum,
-            final long purgedUpTo,
-            final long lossAcceptedMs,
-            final boolean allowsAtomicKeys,
-            final long plainPurgedUpTo,
-            final long confirmedFloor) {
-        this(id, origin, writeQuorum, purgedUpTo, lossAcceptedMs, allowsAtomicKeys, plainPurgedUpTo, confirmedFloor, 0);
-    }
-
-    /**
-     * Creates a history with one purge limit for all keys.
-     *
-     * @param id as above
-     * @param origin as above
-     * @param writeQuorum as above
-     * @param purgedUpTo as above
-     * @param lossAcceptedMs as above
-     * @param allowsAtomicKeys as above
-     */
-    public ClusterHistory(
-            final UUID id,
-            final Origin origin,
-            final int writeQuorum,
-            final long purgedUpTo,
-            final long lossAcceptedMs,
-            final boolean allowsAtomicKeys) {
-        this(id, origin, writeQuorum, purgedUpTo, lossAcceptedMs, allowsAtomicKeys, 0, 0);
     }
 
     /** {@return whether the ID is more than a proposal} */

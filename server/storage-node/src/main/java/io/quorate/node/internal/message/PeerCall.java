@@ -44,7 +44,6 @@ public record PeerCall(
         @Nullable RangeQuery ranges,
         long writeMark) {
 
-    
     public PeerCall withWriteMark(final long mark) {
         return new PeerCall(
                 from,

@@ -1,7 +1,5 @@
 package io.quorate.node.internal.message;
 
-
-
 /**
  * Digests of a store's keys and versions in the parts of a range. A peer compares them with its own.
  *

@@ -1,14 +1,11 @@
 package io.quorate.node.internal.peer;
 
-import io.quorate.node.HashTree;
 import io.quorate.node.RingPlace;
 import io.quorate.node.internal.message.RangeDigests;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.KeyDigest;
 import io.quorate.node.internal.store.LocalStore;
-import io.quorate.node.internal.store.TreeLeaves;
 import io.quorate.time.Env;
-import java.util.List;
 
 /**
  * Compares the digests that a peer has sent with this node's store. It returns a bit for each part of the

@@ -1,8 +1,8 @@
 package io.quorate.node.internal.peer;
 
-import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.ring.HiddenKeys;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;
@@ -32,7 +32,10 @@ final class EarlierRings {
     /** Whether this node's ring could hide keys of the peer's. False for a peer of 0.9.0, which does not tell its members. */
     boolean hidesKeysOf(final PeerAnswer peer, final Set<String> emptyMembers, final int writeQuorum) {
         final String fingerprint = peer.fingerprint();
-        if (!(peer.result() instanceof PeerResult.Known known) || known.members().isEmpty() || fingerprint.isEmpty() || config.uncheckedEpoch() == config.epoch()) {
+        if (!(peer.result() instanceof PeerResult.Known known)
+                || known.members().isEmpty()
+                || fingerprint.isEmpty()
+                || config.uncheckedEpoch() == config.epoch()) {
             return false;
         }
         return verdicts.computeIfAbsent(

@@ -176,8 +176,7 @@ public final class PeerAnswers {
     public boolean allPropose(final UUID id) {
         return latest.values().stream()
                 .map(PeerAnswer::history)
-                .allMatch(theirs ->
-                        !theirs.isSettled() && theirs.id().equals(id));
+                .allMatch(theirs -> !theirs.isSettled() && theirs.id().equals(id));
     }
 
     // ---- which ring

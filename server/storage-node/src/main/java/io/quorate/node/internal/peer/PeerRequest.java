@@ -1,10 +1,10 @@
 package io.quorate.node.internal.peer;
 
-import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.message.PurgeStep;
 import io.quorate.node.internal.message.RangeDigests;
 import io.quorate.node.internal.message.RangeQuery;
@@ -174,8 +174,8 @@ public sealed interface PeerRequest {
         }
 
         /** For the answer to {@link #aboutStrays}. */
-public static boolean showsNoStrays(final PeerAnswer answer) {
-return answer.result() instanceof PeerResult.Strays strays && strays.areNone();
+        public static boolean showsNoStrays(final PeerAnswer answer) {
+            return answer.result() instanceof PeerResult.Strays strays && strays.areNone();
         }
 
         @Override
@@ -191,18 +191,45 @@ return answer.result() instanceof PeerResult.Strays strays && strays.areNone();
      */
     record LookUpInCopy(List<PeerEntry> keys) implements PeerRequest {
 
-        
-
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
             return new PeerCall(
-                    from, false, false, 0, new byte[0], new byte[0], 0, List.copyOf(keys), false, null, true, history, null, null, 0);
+                    from,
+                    false,
+                    false,
+                    0,
+                    new byte[0],
+                    new byte[0],
+                    0,
+                    List.copyOf(keys),
+                    false,
+                    null,
+                    true,
+                    history,
+                    null,
+                    null,
+                    0);
         }
     }
 
     private static PeerCall aboutStore(
             final StoreRecord from, final boolean votes, final boolean fence, final ClusterHistory history) {
-        return new PeerCall(from, votes, fence, 0, new byte[0], new byte[0], 0, List.of(), false, null, false, history, null, null, 0);
+        return new PeerCall(
+                from,
+                votes,
+                fence,
+                0,
+                new byte[0],
+                new byte[0],
+                0,
+                List.of(),
+                false,
+                null,
+                false,
+                history,
+                null,
+                null,
+                0);
     }
 
     private static PeerCall aboutRange(
@@ -225,7 +252,10 @@ return answer.result() instanceof PeerResult.Strays strays && strays.areNone();
                 false,
                 digests,
                 salvages,
-                history, null, null, 0);
+                history,
+                null,
+                null,
+                0);
     }
 
     private static PeerCall aboutRanges(
@@ -274,6 +304,8 @@ return answer.result() instanceof PeerResult.Strays strays && strays.areNone();
                 null,
                 false,
                 history,
-                step, null, 0);
+                step,
+                null,
+                0);
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.node.internal.peer;
 
-import io.quorate.node.internal.message.PeerResult;
-import java.util.Objects;
 import io.quorate.node.HashTree;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
@@ -13,11 +11,10 @@ import io.quorate.node.internal.message.ClusterHistory.Origin;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.message.PurgeStep;
-import io.quorate.node.internal.message.RangeDigests;
 import io.quorate.node.internal.message.RangeQuery;
 import io.quorate.node.internal.ring.NodeRing;
-import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.ring.ServedRing;
 import io.quorate.node.internal.ring.TokenRanges;
 import io.quorate.node.internal.store.FullShares;
@@ -30,10 +27,10 @@ import io.quorate.node.internal.store.VersionPages;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
-import io.quorate.ring.internal.AtomicNames;
 import io.quorate.time.Env;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -105,19 +102,29 @@ public final class PeerRequestHandler {
         final boolean isSameEpoch = call.ringEpoch() == 0 || call.ringEpoch() == served.epoch;
         final boolean isAboutStores = request instanceof PeerRequest.Handshake || request instanceof PeerRequest.Fence;
         final PeerResult ofKeys = !isAboutStores && isTrusted && isSameEpoch ? serve(request, served) : REFUSED;
-// Read before the stores: a peer that learns of a settled history must get its initial members too.
+        // Read before the stores: a peer that learns of a settled history must get its initial members too.
         final ClusterHistory own = history.get();
         return new PeerAnswer(
                 roster.self(),
                 standing,
                 identity.isNew(),
                 roster.phase() == Phase.VOTED,
-                remembered, rememberedMark, knowsAsker, served.epoch, Objects.requireNonNullElse(served.state.fingerprintText(), ""), own,
- store.config().tombstoneGraceMs(), store.ballots().horizonMs(), store.wallMs(), isAboutStores ? known(served) : ofKeys);
+                remembered,
+                rememberedMark,
+                knowsAsker,
+                served.epoch,
+                Objects.requireNonNullElse(served.state.fingerprintText(), ""),
+                own,
+                store.config().tombstoneGraceMs(),
+                store.ballots().horizonMs(),
+                store.wallMs(),
+                isAboutStores ? known(served) : ofKeys);
     }
 
     private PeerResult known(final ServedRing served) {
-        return new PeerResult.Known(roster.others(), served.state.nodes().stream().map(NodeDescriptor::name).toList());
+        return new PeerResult.Known(
+                roster.others(),
+                served.state.nodes().stream().map(NodeDescriptor::name).toList());
     }
 
     /** Remembers the caller's store, and what it knows of the cluster. */
@@ -180,7 +187,7 @@ public final class PeerRequestHandler {
             // Before the keys: a join that ends in between raises it.
             final long floor = history.floorAtVote();
             final List<PeerEntry> held = lookUp(lookUp.keys());
-return new PeerResult.HeldInCopy(held, PeerResult.checksumOf(held), floor);
+            return new PeerResult.HeldInCopy(held, PeerResult.checksumOf(held), floor);
         }
         if (request instanceof PeerRequest.PurgeTombstones purge) {
             return isPulling(served) ? REFUSED : purge(purge.tombstones());
@@ -207,7 +214,8 @@ return new PeerResult.HeldInCopy(held, PeerResult.checksumOf(held), floor);
     }
 
     private static PeerResult resultOf(final PageReader.Page page) {
-        return new PeerResult.Page(page.entries(), PeerResult.checksumOf(page.entries()), page.next(), page.isDamaged());
+        return new PeerResult.Page(
+                page.entries(), PeerResult.checksumOf(page.entries()), page.next(), page.isDamaged());
     }
 
     private static PeerResult held(final List<PeerEntry> entries) {
@@ -239,7 +247,9 @@ return new PeerResult.HeldInCopy(held, PeerResult.checksumOf(held), floor);
                     return REFUSED;
                 }
                 // A page in flight may be from an older ring.
-                return records.isEmpty() ? new PeerResult.Strays(!isPulling(served) && strays.areNone(served.state, floor)) : held(held);
+                return records.isEmpty()
+                        ? new PeerResult.Strays(!isPulling(served) && strays.areNone(served.state, floor))
+                        : held(held);
             }
             case STORE -> steps.store(records, floor);
             case DROP -> steps.drop(records, floor, tally -> {});

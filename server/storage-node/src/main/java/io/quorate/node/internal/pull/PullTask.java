@@ -1,12 +1,7 @@
 package io.quorate.node.internal.pull;
 
-import io.quorate.node.HashTree;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.KeyDigest;
-import io.quorate.node.internal.store.TreeLeaves;
-import java.util.Arrays;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A range that a {@link StorePull} has yet to get.
@@ -18,7 +13,6 @@ record PullTask(Range range, Step step) {
 
     /** From coarse to fine. */
     public enum Step {
-        
         MANY(KeyDigest.MAX_KEYS),
         FEW(8),
         READ(0);

@@ -1,10 +1,7 @@
 package io.quorate.node.internal.pull;
 
-import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
 import io.quorate.node.internal.message.PeerAnswer;
-import io.quorate.node.internal.message.PeerEntry;
-import io.quorate.node.internal.store.LocalStore;
 
 /** The owner of a {@link StorePull}: it says which sources are acceptable, and is told how the pull goes. */
 public interface Puller {

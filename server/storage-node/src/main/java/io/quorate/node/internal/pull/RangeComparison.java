@@ -1,14 +1,11 @@
 package io.quorate.node.internal.pull;
 
-import io.quorate.node.HashTree;
 import io.quorate.node.RingPlace;
-import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.RangeDigests;
 import io.quorate.node.internal.pull.PullTask.Step;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.KeyDigest;
 import io.quorate.node.internal.store.LocalStore;
-import io.quorate.node.internal.store.TreeLeaves;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +25,6 @@ record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
     private static final Logger LOG = LoggerFactory.getLogger(RangeComparison.class);
     /** The source scans for about as long, and a client's request may have to wait for that processor. */
     private static final long MAX_SCAN_NS = 1_000_000;
-    
 
     /** Scans the first parts of a range. Returns null if this store has no key there, or cannot read them. */
     static @Nullable RangeComparison ofKeys(final LocalStore store, final LongSupplier clock, final PullTask task) {

@@ -1,10 +1,10 @@
 package io.quorate.node.internal.pull;
 
-import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.HashTree;
 import io.quorate.node.RingPlace;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.Range;
@@ -22,7 +22,6 @@ import io.quorate.ring.StoreRecord;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -78,7 +77,7 @@ public final class ReplicaComparison {
     private final ComparisonOwner owner;
     private final Throttle throttle;
     private final Deque<Task> tasks = new ArrayDeque<>();
-    
+
     private int stepsInFlight;
     private int failedPages;
     private boolean isPeerDamaged;
@@ -112,7 +111,6 @@ public final class ReplicaComparison {
 
     public void stop() {
         hasEnded = true;
-        
     }
 
     private void compareAll(final TokenRanges ranges, final boolean byTree) {
@@ -221,7 +219,8 @@ public final class ReplicaComparison {
         call(
                 request,
                 answer -> {
-                    final long[] theirs = answer.result() instanceof PeerResult.Digests told ? told.ofParts() : new long[0];
+                    final long[] theirs =
+                            answer.result() instanceof PeerResult.Digests told ? told.ofParts() : new long[0];
                     final long bytes = asked.byteCount() + (long) Long.BYTES * theirs.length;
                     store.pulls().add(0, bytes);
                     final long answeredNs = peers.nowNs();
@@ -295,8 +294,9 @@ public final class ReplicaComparison {
         call(
                 request,
                 answer -> {
-final PeerResult.Page page = answer.result() instanceof PeerResult.Page told ? told : PeerResult.Page.EMPTY;
-final long bytes = asked.ranges().byteCount()
+                    final PeerResult.Page page =
+                            answer.result() instanceof PeerResult.Page told ? told : PeerResult.Page.EMPTY;
+                    final long bytes = asked.ranges().byteCount()
                             + PullCounts.bytesOf(own.entries())
                             + PullCounts.bytesOf(page.entries());
                     store.pulls().add(0, bytes);
@@ -316,7 +316,11 @@ final long bytes = asked.ranges().byteCount()
 
     /** A page counts when all of it is durable. */
     private void onStored(
-            final Fetch asked, final PeerResult.Page page, final StoreTally stored, final long beganNs, final long costNs) {
+            final Fetch asked,
+            final PeerResult.Page page,
+            final StoreTally stored,
+            final long beganNs,
+            final long costNs) {
         if (stored.refusedCount() > stored.damagedCount()) {
             final Runnable giveUp = () -> owner.onStoreRefuses(stored.whyRefused());
             if (stored.lacksSpace()) {

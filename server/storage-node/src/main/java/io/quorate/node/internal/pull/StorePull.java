@@ -1,10 +1,8 @@
 package io.quorate.node.internal.pull;
 
-import io.quorate.node.internal.message.PeerResult;
-import io.quorate.node.HashTree;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.message.PeerAnswer;
-import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.pull.PullTask.Step;
@@ -14,12 +12,10 @@ import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PullCounts;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.StoreRecord;
-import io.quorate.ring.internal.AtomicNames;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,7 +52,7 @@ public final class StorePull {
     private final LocalStore store;
     private final Peers peers;
     private final StoreRecord source;
-    
+
     private final Throttle throttle;
     private final Deque<PullTask> tasks = new ArrayDeque<>();
     /** The steps in flight. After a broken connection a request may be in flight twice; only answers to these count. */
@@ -75,7 +71,7 @@ public final class StorePull {
     private final List<Range> gaps = new ArrayList<>();
 
     private long keyCount;
-    
+
     private int loggedPercent;
     /** How often a page could not be stored. */
     private int refusedPages;
@@ -86,16 +82,16 @@ public final class StorePull {
             final Peers peers,
             final StoreRecord source,
             final List<Range> ranges,
-            
             final long bytesPerSecond) {
         this.puller = puller;
         this.store = store;
         this.peers = peers;
         this.source = source;
-        
+
         this.throttle = new Throttle(bytesPerSecond, peers.nowNs());
-        push(
-                forAllLanes(ranges).stream().map(range -> new PullTask(range, Step.MANY)).toList());
+        push(forAllLanes(ranges).stream()
+                .map(range -> new PullTask(range, Step.MANY))
+                .toList());
         this.tokens = tokensLeft;
     }
 
@@ -196,7 +192,7 @@ public final class StorePull {
                         case FEW -> mostlyDiffers ? null : RangeComparison.ofKeys(store, peers::nowNs, task);
                         case READ -> null;
                     };
-            
+
             if (comparison == null) {
                 read();
             } else {
@@ -241,8 +237,8 @@ public final class StorePull {
                     puller.salvages());
             call(request, answer -> {
                 final long equalParts = answer.result() instanceof PeerResult.EqualParts equal ? equal.bits() : 0;
-mostlyDiffers = comparison.mostlyDiffers(equalParts);
-end(comparison.leftAfter(equalParts), costNs);
+                mostlyDiffers = comparison.mostlyDiffers(equalParts);
+                end(comparison.leftAfter(equalParts), costNs);
             });
         }
 
@@ -319,7 +315,7 @@ end(comparison.leftAfter(equalParts), costNs);
             if (refusedCount == 0 || (refusedCount == tally.damagedCount() && puller.skipsDamaged(refusedCount))) {
                 keyCount += page.entries().size();
                 end(restFrom(page.next()), costNs);
-            } else if (++refusedPages % MAX_TRIES != 0 ) {
+            } else if (++refusedPages % MAX_TRIES != 0) {
                 end(List.of(task), Math.max(costNs, RETRY_NS));
             } else {
                 LOG.warn(

@@ -95,7 +95,9 @@ public final class ServedRing {
             reply.fail(
                     ReplicaListener.STALE_EPOCH,
                     ReplicaListener.CODE_STALE_ROSTER,
-                    request.roster() == 0 ? "upgrade the client: its request has an epoch, but no roster number" : "a store has been replaced since the sender asked for the ring");
+                    request.roster() == 0
+                            ? "upgrade the client: its request has an epoch, but no roster number"
+                            : "a store has been replaced since the sender asked for the ring");
             return false;
         }
         if (!votes() && (standing != Standing.JOINING || !isStore)) {

@@ -1,10 +1,7 @@
 package io.quorate.node.internal.store;
 
 import io.quorate.node.RingPlace;
-import io.quorate.node.internal.message.RangeDigests;
 import io.quorate.node.internal.ring.Range;
-import java.util.List;
-import java.util.stream.IntStream;
 
 /** Which leaves of a {@code HashTree} cover which tokens. */
 public final class TreeLeaves {

@@ -1,10 +1,10 @@
 package io.quorate.node.internal.sync;
 
-import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.CurrentRing;

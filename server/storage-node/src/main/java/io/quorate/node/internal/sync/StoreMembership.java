@@ -141,7 +141,6 @@ final class StoreMembership {
         return !history.isSettled()
                 && mergeRecord()
                 && answers.areComplete()
-                
                 && answers.allPropose(proposal)
                 && history.settle(proposal, ClusterHistory.Origin.UPGRADED);
     }

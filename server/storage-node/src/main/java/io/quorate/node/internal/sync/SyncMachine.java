@@ -17,8 +17,6 @@ import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.WriteMarks;
-import io.quorate.node.internal.message.ClusterHistory;
-import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.RepairScope;
 import io.quorate.node.internal.message.RepairState;
 import io.quorate.node.internal.peer.Handshakes;
@@ -405,7 +403,7 @@ public final class SyncMachine {
         if (!answers.allPropose(proposal) || !(answers.areAllNew() || isLossAccepted())) {
             return stay();
         }
-        if (membership.hasSource() && !isBootstrapTried ) {
+        if (membership.hasSource() && !isBootstrapTried) {
             return to(BOOTSTRAPPING);
         }
         membership.bootstrap(proposal);

@@ -1,11 +1,11 @@
 package io.quorate.node.internal.upkeep;
 
-import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.RingPlace;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.Range;

@@ -50,14 +50,16 @@ final class RepairRound implements ComparisonOwner {
     private int comparedCount;
 
     /** {@code planFor} yields null for a member whose store is not known. */
-    RepairRound(final Kind kind, final LocalStore store,
+    RepairRound(
+            final Kind kind,
+            final LocalStore store,
             final Peers peers,
             final long epoch,
             final List<String> members,
             final Function<String, ReplicaComparison.@Nullable Plan> planFor,
             final Consumer<RepairRound> onEnd) {
         this.kind = kind;
-this.store = store;
+        this.store = store;
         this.peers = peers;
         this.epoch = epoch;
         this.planFor = planFor;
@@ -150,10 +152,10 @@ this.store = store;
     }
 
     boolean isRepair() {
-return kind == Kind.REPAIR;
-}
+        return kind == Kind.REPAIR;
+    }
 
-Map<String, String> skipped() {
+    Map<String, String> skipped() {
         return skipped;
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.node.internal.upkeep;
 
-import io.quorate.node.internal.upkeep.RepairRound.Kind;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreRoster;
@@ -13,6 +12,7 @@ import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.KeyDensity;
 import io.quorate.node.internal.store.LocalStore;
+import io.quorate.node.internal.upkeep.RepairRound.Kind;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import java.util.List;
@@ -170,13 +170,14 @@ final class ReplicaRepair {
         } else {
             postponedNs = 0;
             final boolean isRepairDue = !purge.isRunning() && peers.nowNs() - dueNs >= 0;
-run(RepairScope.DEFAULT, isRepairDue ? Kind.REPAIR : Kind.COMPARISON);
+            run(RepairScope.DEFAULT, isRepairDue ? Kind.REPAIR : Kind.COMPARISON);
         }
     }
 
     private void run(final RepairScope scope, final Kind kind) {
-setRunning(kind == Kind.REPAIR);
-        final RepairRound next = new RepairRound(kind,
+        setRunning(kind == Kind.REPAIR);
+        final RepairRound next = new RepairRound(
+                kind,
                 store,
                 peers,
                 ring.epoch(),

@@ -5,7 +5,6 @@ import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
-import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.message.PurgeLimits;

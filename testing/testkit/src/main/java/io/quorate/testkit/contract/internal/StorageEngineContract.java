@@ -1,6 +1,5 @@
 package io.quorate.testkit.contract.internal;
 
-import io.quorate.node.internal.NodeParts;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -12,6 +11,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.FakeEnv;

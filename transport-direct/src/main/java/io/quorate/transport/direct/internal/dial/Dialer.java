@@ -131,7 +131,11 @@ public final class Dialer implements AutoCloseable {
     private Welcome exchangeHello(final Wire wire, final PacketReader packets, final SocketWait wait)
             throws IOException {
         try {
-            writeAll(wire, new Hello(0, maxFrameBytes, credentials == null ? "" : credentials.token(), ReleaseNumber.CURRENT).packet(), wait);
+            writeAll(
+                    wire,
+                    new Hello(0, maxFrameBytes, credentials == null ? "" : credentials.token(), ReleaseNumber.CURRENT)
+                            .packet(),
+                    wait);
         } catch (final IOException e) {
             // With TLS 1.3, a node refuses a certificate after the handshake. Its alert tells more than the reset does.
             wire.read(packets);

@@ -14,7 +14,6 @@ import io.quorate.transport.grpc.internal.client.channel.Causes;
 import io.quorate.transport.grpc.internal.client.message.PeerKind;
 import io.quorate.transport.grpc.internal.netty.TransportThreads;
 import io.quorate.transport.grpc.internal.wire.Failure;
-
 import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import io.quorate.transport.internal.FaultLog;
 import io.quorate.transport.internal.frame.FrameFormat;

@@ -1,8 +1,8 @@
 package io.quorate.transport.grpc.internal.wire;
 
-import io.quorate.internal.files.ReleaseNumber;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.quorate.internal.files.ReleaseNumber;
 import java.io.InputStream;
 
 /** The gRPC method {@code quorate.v1.ReplicaStream/Operate}. Its messages are plain frames; see {@code proto/STREAM.md} for the format. */

@@ -1,10 +1,9 @@
 package io.quorate.server.grpc.internal.calls;
 
-import java.util.function.Consumer;
-import io.quorate.internal.files.ReleaseNumber;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
@@ -24,6 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -132,7 +132,8 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
             return null;
         }
         try {
-            return channels.computeIfAbsent(member, name -> Channels.of(transport).open(node, true, () -> {}));
+            return channels.computeIfAbsent(
+                    member, name -> Channels.of(transport).open(node, true, () -> {}));
         } catch (final RuntimeException | LinkageError e) {
             onFailure.accept("cannot be dialled: " + Causes.ofThrown(e));
             return null;
@@ -149,8 +150,9 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         after(0, () -> {
             if (members.containsKey(caller)) {
                 askCaller(peer, then);
-} else {
-// With --peers, a new member pulls before this node lists it. A node dials no address that a caller names.
+            } else {
+                // With --peers, a new member pulls before this node lists it. A node dials no address that a caller
+                // names.
                 then.accept(null);
             }
         });
@@ -209,19 +211,20 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         private final ManagedChannel channel;
         private final Callback callback;
         private final PeerCall call;
-private final boolean mayBeStale;
+        private final boolean mayBeStale;
         private @Nullable ScanResponse response;
 
         Answer(
                 final String member,
                 final ManagedChannel channel,
                 final Callback callback,
-                final PeerCall call, final boolean mayBeStale) {
+                final PeerCall call,
+                final boolean mayBeStale) {
             this.member = member;
             this.channel = channel;
             this.callback = callback;
             this.call = call;
-this.mayBeStale = mayBeStale;
+            this.mayBeStale = mayBeStale;
         }
 
         @Override

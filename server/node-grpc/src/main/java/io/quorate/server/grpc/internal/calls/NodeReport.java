@@ -104,7 +104,10 @@ public record NodeReport(
             final String commit = told.getCommit();
             // A peer's text ends up on a terminal.
             return new NodeReport(
-                    new Build(BuildCommit.isHash(commit) ? commit : null, told.getRelease(), told.hasRing() && told.getRelease() < ReleaseNumber.OLDEST_PEER),
+                    new Build(
+                            BuildCommit.isHash(commit) ? commit : null,
+                            told.getRelease(),
+                            told.hasRing() && told.getRelease() < ReleaseNumber.OLDEST_PEER),
                     told.getFloorLeadMs(),
                     told.getMaxBehindMs() == 0 ? Long.MAX_VALUE : told.getMaxBehindMs(),
                     ConditionMessages.in(told),

@@ -2,6 +2,7 @@ package io.quorate.server.grpc.internal.calls;
 
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.kvstore.RingStateResponse;
@@ -28,6 +29,7 @@ final class OperatorChannel {
     private volatile ManagedChannel channel;
     private volatile boolean isClosed;
     private boolean isUnverified;
+    private int release = ReleaseNumber.CURRENT;
     private @Nullable String name;
     private @Nullable UUID history;
     private volatile @Nullable StoreCondition condition;
@@ -74,8 +76,16 @@ final class OperatorChannel {
         name = ring.selfName();
         history = told;
         isUnverified = false;
+        release = response.getRelease();
         condition = ConditionMessages.in(response);
         return ring;
+    }
+
+    /** Commands read older nodes, but write only to those that may be members. */
+    void requireRecentNode() throws IOException {
+        if (release < ReleaseNumber.OLDEST_PEER) {
+            throw new IOException("it " + ReleaseNumber.upgradeAdvice(release));
+        }
     }
 
     /** From the last answer to {@link #ring}; null if there is none, or the node does not tell. */

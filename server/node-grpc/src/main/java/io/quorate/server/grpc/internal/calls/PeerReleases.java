@@ -7,7 +7,6 @@ import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.kvstore.RingStateResponse;
-
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;

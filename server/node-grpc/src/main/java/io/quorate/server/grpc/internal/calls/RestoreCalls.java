@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
 public final class RestoreCalls implements AutoCloseable {
     private static final long FIRST_PAUSE_MS = 10;
     private static final long LONGEST_PAUSE_MS = 1_000;
-
     /**
      * What a restore must know of a node before it writes.
      *
@@ -56,9 +55,8 @@ public final class RestoreCalls implements AutoCloseable {
      *     purged any
      * @param maxKeyBytes the longest key that it takes
      * @param maxValueBytes the longest value
-     * @param atomicPurgedUpTo no record of an atomic key with a higher timestamp has been purged; 0 if none has, or the
-     *     release does not tell
-     * @param hasAtomicKeys whether it has, or has had, such records; false if the release does not tell
+     * @param atomicPurgedUpTo no record of an atomic key with a higher timestamp has been purged; 0 if none has
+     * @param hasAtomicKeys whether it has, or has had, such records
      * @param clockReset the number of the latest reset of the clock; 0 if there was none
      */
     public record Description(
@@ -69,47 +67,7 @@ public final class RestoreCalls implements AutoCloseable {
             int maxValueBytes,
             long atomicPurgedUpTo,
             boolean hasAtomicKeys,
-            long clockReset) {
-
-        /**
-         * Describes a node whose clock was never reset.
-         *
-         * @param store as above
-         * @param history as above
-         * @param tombstoneGraceMs as above
-         * @param maxKeyBytes as above
-         * @param maxValueBytes as above
-         * @param atomicPurgedUpTo as above
-         * @param hasAtomicKeys as above
-         */
-        public Description(
-                final UUID store,
-                final @Nullable UUID history,
-                final long tombstoneGraceMs,
-                final int maxKeyBytes,
-                final int maxValueBytes,
-                final long atomicPurgedUpTo,
-                final boolean hasAtomicKeys) {
-            this(store, history, tombstoneGraceMs, maxKeyBytes, maxValueBytes, atomicPurgedUpTo, hasAtomicKeys, 0);
-        }
-        /**
-         * Describes a node without atomic keys.
-         *
-         * @param store as above
-         * @param history as above
-         * @param tombstoneGraceMs as above
-         * @param maxKeyBytes as above
-         * @param maxValueBytes as above
-         */
-        public Description(
-                final UUID store,
-                final @Nullable UUID history,
-                final long tombstoneGraceMs,
-                final int maxKeyBytes,
-                final int maxValueBytes) {
-            this(store, history, tombstoneGraceMs, maxKeyBytes, maxValueBytes, 0, false);
-        }
-    }
+            long clockReset) {}
 
     /**
      * Some records of a node.
@@ -144,7 +102,7 @@ public final class RestoreCalls implements AutoCloseable {
     }
 
     /**
-     * Asks for the ring that the node serves. Nodes of all releases answer.
+     * Asks for the ring that the node serves.
      *
      * @return the ring, with a fingerprint
      * @throws IOException if the node does not answer, or is no Quorate node
@@ -192,7 +150,7 @@ public final class RestoreCalls implements AutoCloseable {
     }
 
     /**
-     * Reads a page. Nodes of all releases answer; those of the first one go by the order of the keys, not of the ring.
+     * Reads a page.
      *
      * @param start where an earlier page has said, or empty for the first one
      * @param limitCount most records; 0 for as many as the node sees fit
@@ -250,25 +208,6 @@ public final class RestoreCalls implements AutoCloseable {
     }
 
     /**
-     * Asks whether the node is of the first release, in which no key has a reserved name.
-     *
-     * @return whether it lacks the calls of a restore
-     * @throws IOException if the node does not answer
-     * @since 0.7.0
-     */
-    public boolean isOfFirstRelease() throws IOException {
-        try {
-            askDescription();
-            return false;
-        } catch (final IOException e) {
-            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            return true;
-        }
-    }
-
-    /**
      * Asks whether the node has no record, not even a tombstone.
      *
      * @return false also if its release does not tell
@@ -309,7 +248,7 @@ public final class RestoreCalls implements AutoCloseable {
     }
 
     private DescribeResponse askDescription() throws IOException {
-        return call("it is of a release that cannot restore: upgrade it", deadline -> RestoreGrpc.newBlockingStub(
+        return call("it runs release 1 or 2: use the program of 0.9.0", deadline -> RestoreGrpc.newBlockingStub(
                         channel.get())
                 .withDeadline(deadline)
                 .describe(DescribeRequest.newBuilder().setChecksAtomicKeys(true).build()));
@@ -345,12 +284,13 @@ public final class RestoreCalls implements AutoCloseable {
      * @param refusesDeleted whether to act like {@link #writeUnlessDeleted}
      * @param backupMs since when the records' backups may lack deletes of the node's cluster, in milliseconds since 1970. The node refuses
      *     plain values once it may have purged the tombstone of such a delete. 0 to write them anyway
-     * @return an effect for each record; none if the node runs release 5 or earlier
+     * @return an effect for each record
      * @throws IOException if the node has not taken them all
      */
     public List<RecordImport.Effect> importRecords(
             final RingState ring, final List<PeerEntry> records, final boolean refusesDeleted, final long backupMs)
             throws IOException {
+        channel.requireRecentNode();
         final ImportRequest request = ImportRequest.newBuilder()
                 .setRefuseDeleted(refusesDeleted)
                 .setBackupMs(backupMs)
@@ -375,6 +315,7 @@ public final class RestoreCalls implements AutoCloseable {
      * @throws IOException if the node has not taken it
      */
     public void resetClock(final RingState ring, final ClockResetStep step) throws IOException {
+        channel.requireRecentNode();
         final ResetClockRequest request = RecordMessages.messageOf(step)
                 .setRingEpoch(ring.epoch())
                 .setFingerprint(fingerprintOf(ring))

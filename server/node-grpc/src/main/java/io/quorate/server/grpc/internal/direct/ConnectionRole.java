@@ -1,9 +1,6 @@
 package io.quorate.server.grpc.internal.direct;
 
 import io.quorate.serving.internal.limits.ConnectionCounts;
-import io.quorate.transport.ReplicaRequest;
-import io.quorate.transport.internal.frame.RequestFrameReader;
-import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;
 
 /**

@@ -1,6 +1,5 @@
 package io.quorate.server.grpc.internal.server;
 
-import io.quorate.node.internal.NodeParts;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.ServerServiceDefinition;
@@ -9,6 +8,7 @@ import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.RecordImport;
 import io.quorate.proto.kvstore.GetRequest;
 import io.quorate.proto.kvstore.GetResponse;

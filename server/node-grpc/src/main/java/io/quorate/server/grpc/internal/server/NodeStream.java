@@ -14,10 +14,8 @@ import io.quorate.serving.internal.limits.ClientLimits;
 import io.quorate.serving.internal.limits.ClientLoad;
 import io.quorate.serving.internal.requests.OpenRequests;
 import io.quorate.serving.internal.requests.Share;
-import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.wire.FrameSizes;
 import io.quorate.transport.grpc.internal.wire.FrameStream;
-
 import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import io.quorate.transport.internal.FaultLog;
 import io.quorate.transport.internal.frame.FrameFormat;
@@ -79,7 +77,7 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
                 client,
                 limits,
                 options.maxConcurrentCallsPerConnection());
-        }
+    }
 
     public static ServerServiceDefinition service(
             final StorageNode storage,
@@ -222,7 +220,7 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
 
     @Override
     public void reply(final long callId, final NodeReply reply, final long deadlineNs) {
-replies.reply(callId, reply);
+        replies.reply(callId, reply);
     }
 
     @Override

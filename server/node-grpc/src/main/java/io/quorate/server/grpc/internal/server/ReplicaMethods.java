@@ -1,6 +1,5 @@
 package io.quorate.server.grpc.internal.server;
 
-import io.quorate.node.internal.NodeParts;
 import com.google.protobuf.ByteString;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -9,6 +8,7 @@ import io.grpc.stub.StreamObserver;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.message.RepairState;
 import io.quorate.proto.v1.AtomicRequest;
 import io.quorate.proto.v1.AtomicResponse;

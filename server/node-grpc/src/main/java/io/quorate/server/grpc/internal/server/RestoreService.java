@@ -36,18 +36,23 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
 
     @Override
     public void describe(final DescribeRequest request, final StreamObserver<DescribeResponse> observer) {
+        if (!request.getChecksAtomicKeys()) {
+            // It would take the grace of plain keys for that of atomic keys, and could bring deleted ones back.
+            observer.onError(Status.FAILED_PRECONDITION
+                    .withDescription("upgrade the command: it does not check for purged atomic keys")
+                    .asRuntimeException());
+            return;
+        }
         final StoreOrigin origin = records.origin();
         final UUID history = origin.history();
         final NodeConfig config = node.config();
         final long atomicPurgedUpTo = origin.atomicPurgedUpTo();
         final long plainGraceMs = origin.mayHavePurged() ? config.tombstoneGraceMs() : 0;
-        // The commands of older releases know one grace, which must then hold for all keys.
-        final boolean isHorizonTheGrace =
-                !request.getChecksAtomicKeys() && atomicPurgedUpTo != 0 && records.hasAtomicKeys();
+
         observer.onNext(DescribeResponse.newBuilder()
                 .setNode(ReplicaMethods.infoOf(node))
                 .setHistory(history == null ? "" : history.toString())
-                .setTombstoneGraceMs(isHorizonTheGrace ? records.atomicHorizonMs() : plainGraceMs)
+                .setTombstoneGraceMs(plainGraceMs)
                 .setAtomicPurgedUpTo(atomicPurgedUpTo)
                 .setHasAtomicKeys(records.hasAtomicKeys())
                 .setClockReset(origin.clockReset())

@@ -1,18 +1,17 @@
 package io.quorate.server.grpc.internal.server;
 
-import io.quorate.node.internal.message.PeerCall;
-import io.quorate.node.internal.StoreSync;
-import java.util.Objects;
-import io.grpc.Grpc;
-import io.quorate.internal.files.ReleaseNumber;
-import io.quorate.node.internal.NodeParts;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Grpc;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.proto.v1.ScanEntry;
 import io.quorate.proto.v1.ScanRequest;
@@ -20,6 +19,7 @@ import io.quorate.proto.v1.ScanResponse;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.grpc.internal.wire.WireFailure;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -69,7 +69,8 @@ public final class ScanService implements AutoCloseable {
     }
 
     /** The node must learn nothing from a member that is too old, and must not be fenced by it. */
-    private void admit(final ScanRequest request, final Object connection, final StreamObserver<ScanResponse> observer) {
+    private void admit(
+            final ScanRequest request, final Object connection, final StreamObserver<ScanResponse> observer) {
         final StoreSync sync = NodeParts.of(node).sync();
         if (sync == null || !request.hasFrom() || request.getRelease() >= ReleaseNumber.OLDEST_PEER) {
             submit(request, observer);
@@ -131,7 +132,7 @@ public final class ScanService implements AutoCloseable {
     private ScanResponse page(final ScanRequest request) {
         if (request.hasFrom()) {
             final PeerCall call = StoreMessages.of(request);
-return StoreMessages.of(call, NodeParts.of(node).answer(call))
+            return StoreMessages.of(call, NodeParts.of(node).answer(call))
                     .setNode(ReplicaMethods.infoOf(node))
                     .build();
         }

@@ -1,18 +1,18 @@
 package io.quorate.server.grpc.internal.server;
 
-import io.quorate.node.internal.message.PeerResult;
-import io.quorate.node.internal.peer.PeerRequest;
-import io.quorate.internal.files.ReleaseNumber;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.message.PurgeStep;
 import io.quorate.node.internal.message.RangeDigests;
 import io.quorate.node.internal.message.RangeQuery;
 import io.quorate.node.internal.message.RepairScope;
+import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.proto.v1.History;
 import io.quorate.proto.v1.PartDigests;
 import io.quorate.proto.v1.PeerInfo;
@@ -24,9 +24,7 @@ import io.quorate.ring.StoreRecord;
 import io.quorate.transport.grpc.internal.wire.RosterMessages;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Converts what nodes ask each other. Throws an {@link IllegalArgumentException} for what makes no sense. */
 public final class StoreMessages {
@@ -102,7 +100,8 @@ public final class StoreMessages {
                 .setForget(call.forgets())
                 .setSalvage(call.salvages())
                 .setRelease(ReleaseNumber.CURRENT)
-.setWriteMark(call.writeMark()).setHistory(of(call.history()));
+                .setWriteMark(call.writeMark())
+                .setHistory(of(call.history()));
         final PurgeStep step = call.purgeStep();
         if (step != null) {
             out.setPurgeStep(
@@ -117,7 +116,7 @@ public final class StoreMessages {
         if (digests != null) {
             Arrays.stream(digests.bounds()).forEach(out::addDigestBounds);
             Arrays.stream(digests.digests()).forEach(out::addDigests);
-            }
+        }
         final RangeQuery ranges = call.ranges();
         if (ranges != null) {
             final io.quorate.proto.v1.RangeQuery.Builder query = out.getRangesBuilder()
@@ -194,8 +193,12 @@ public final class StoreMessages {
             peer.setRemembered(RosterMessages.of(remembered));
         }
         final PeerResult result = answer.result();
-        // 0.9.0 also reads this flag of a handshake, and takes an answer about ranges only with the field for their digests.
-        peer.setHelp(result instanceof PeerResult.Known ? answer.votes() && answer.knowsAsker() : !(result instanceof PeerResult.Refused));
+        // 0.9.0 also reads this flag of a handshake, and takes an answer about ranges only with the field for their
+        // digests.
+        peer.setHelp(
+                result instanceof PeerResult.Known
+                        ? answer.votes() && answer.knowsAsker()
+                        : !(result instanceof PeerResult.Refused));
         if (call.ranges() != null) {
             peer.setPartDigests(PartDigests.getDefaultInstance());
         }
@@ -255,7 +258,8 @@ public final class StoreMessages {
     private static PeerResult resultOf(final PeerRequest request, final ScanResponse response) {
         final PeerInfo peer = response.getPeer();
         if (request instanceof PeerRequest.Handshake || request instanceof PeerRequest.Fence) {
-            return new PeerResult.Known(peer.getStoresList().stream().map(RosterMessages::of).toList(), List.copyOf(peer.getMembersList()));
+            return new PeerResult.Known(
+                    peer.getStoresList().stream().map(RosterMessages::of).toList(), List.copyOf(peer.getMembersList()));
         }
         if (!peer.getHelp()) {
             return new PeerResult.Refused();
@@ -266,18 +270,24 @@ public final class StoreMessages {
         if (request instanceof PeerRequest.Digests) {
             return new PeerResult.Digests(of(peer.getPartDigests()));
         }
-        final List<PeerEntry> entries = response.getEntriesList().stream().map(StoreMessages::of).toList();
+        final List<PeerEntry> entries =
+                response.getEntriesList().stream().map(StoreMessages::of).toList();
         if (request instanceof PeerRequest.Page || request instanceof PeerRequest.NewerRecords) {
             final ByteString next = response.getNextKey();
-            return new PeerResult.Page(entries, peer.getChecksum(), next.isEmpty() ? null : next.toByteArray(), peer.getDamaged());
+            return new PeerResult.Page(
+                    entries, peer.getChecksum(), next.isEmpty() ? null : next.toByteArray(), peer.getDamaged());
         }
         if (request instanceof PeerRequest.LookUpInCopy) {
             return new PeerResult.HeldInCopy(entries, peer.getChecksum(), peer.getEqualParts());
         }
         if (request instanceof PeerRequest.PurgeAtomic purge && purge.step() == PurgeStep.CONFIRM) {
-            return purge.records().isEmpty() ? new PeerResult.Strays(peer.getEqualParts() == 1) : new PeerResult.Held(entries, peer.getChecksum());
+            return purge.records().isEmpty()
+                    ? new PeerResult.Strays(peer.getEqualParts() == 1)
+                    : new PeerResult.Held(entries, peer.getChecksum());
         }
-        return request instanceof PeerRequest.LookUp ? new PeerResult.Held(entries, peer.getChecksum()) : new PeerResult.Done();
+        return request instanceof PeerRequest.LookUp
+                ? new PeerResult.Held(entries, peer.getChecksum())
+                : new PeerResult.Done();
     }
 
     public static RepairedRange of(final RepairScope scope) {

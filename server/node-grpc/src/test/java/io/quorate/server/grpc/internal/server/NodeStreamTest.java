@@ -66,7 +66,12 @@ class NodeStreamTest {
     @Test
     void shouldAdviseAnUpgradeWhenAClientDoesNotSayWhichRingsItReads() {
         try (TestNode node = new TestNode();
-                RawClient client = new RawClient(NettyChannelBuilder.forTarget("dns:///" + node.address()).usePlaintext().build(), true, new Metadata())) {
+                RawClient client = new RawClient(
+                        NettyChannelBuilder.forTarget("dns:///" + node.address())
+                                .usePlaintext()
+                                .build(),
+                        true,
+                        new Metadata())) {
             final Status status = client.awaitEnd();
 
             assertEquals(Status.Code.FAILED_PRECONDITION, status.getCode());
