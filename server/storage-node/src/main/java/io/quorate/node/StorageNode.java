@@ -2,7 +2,7 @@ package io.quorate.node;
 
 import io.quorate.node.internal.AnswerListener;
 import io.quorate.node.internal.NodeParts;
-import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.PeerProtocol;
 import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.ServedRing;
@@ -508,7 +508,7 @@ public final class StorageNode implements AutoCloseable {
     public void close() {
         store.markClosed();
         releaseHeldRequests();
-        final StoreSync current = parts.sync();
+        final PeerProtocol current = parts.sync();
         if (current != null) {
             current.close();
         }

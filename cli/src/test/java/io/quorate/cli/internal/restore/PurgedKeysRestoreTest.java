@@ -180,7 +180,7 @@ class PurgedKeysRestoreTest {
             final List<PeerEntry> records = calls.scan(new byte[0], 0).records();
             kill("early", 2);
 
-            assertThrows(IOException.class, () -> calls.writeUnlessDeleted(ring, records));
+            assertThrows(IOException.class, () -> calls.importRecords(ring, records, true, 0));
 
             assertEquals(2, old.get(0).node().entryCount());
         }

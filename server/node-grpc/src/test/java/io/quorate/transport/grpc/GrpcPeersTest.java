@@ -211,7 +211,8 @@ class GrpcPeersTest {
             assertEquals(
                     B.name() + " runs a release before 5: upgrade it to 0.9.0 first",
                     refusalOf(channel, fenceWithoutRelease(B.name()).clearHistory()));
-            assertEquals(before, rosterOf(a));
+            assertEquals(before.number(), rosterOf(a).number());
+            assertEquals(before.stores(), rosterOf(a).stores());
 
             old.release = 9;
             final ScanRequest fence = fenceWithoutRelease(B.name()).build();

@@ -31,7 +31,7 @@ public final class NodeParts {
     private final NodeRing ring;
     private final RestoreMark restoreMark;
 
-    private volatile @Nullable StoreSync sync;
+    private volatile @Nullable PeerProtocol sync;
     private volatile @Nullable AnswerListener listener;
     private volatile @Nullable String whyNoAtomicKeys;
     private volatile boolean takesShortSets = true;
@@ -68,17 +68,17 @@ public final class NodeParts {
 
     // ---- other members
 
-    void attach(final StoreSync newSync) {
+    void attach(final PeerProtocol newSync) {
         sync = newSync;
     }
 
-    public @Nullable StoreSync sync() {
+    public @Nullable PeerProtocol sync() {
         return sync;
     }
 
     /** Null without a {@link StoreSync}. */
     public @Nullable StoreHistory history() {
-        final StoreSync current = sync;
+        final PeerProtocol current = sync;
         return current == null ? null : current.history();
     }
 
@@ -88,7 +88,7 @@ public final class NodeParts {
      * @throws IllegalStateException if the node has no {@link StoreSync}, or is closed
      */
     public PeerAnswer answer(final PeerCall call) {
-        final StoreSync current = sync;
+        final PeerProtocol current = sync;
         if (current == null || store.isClosed()) {
             throw new IllegalStateException("node " + store.config().selfName() + " does not answer other members");
         }
@@ -102,7 +102,7 @@ public final class NodeParts {
      * @throws IllegalStateException if the node cannot repair now, with the reason
      */
     public RepairState repair(final @Nullable RepairScope scope) {
-        final StoreSync current = sync;
+        final PeerProtocol current = sync;
         if (current == null || store.isClosed()) {
             throw new IllegalStateException("does not talk to other members");
         }

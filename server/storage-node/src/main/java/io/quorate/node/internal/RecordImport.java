@@ -153,22 +153,6 @@ public final class RecordImport {
     }
 
     /**
-     * Like {@link #take(long, String, List, Consumer)}, for a backup of the node's own cluster: refuses all records if one {@link #mayBeDeleted}.
-     *
-     * @param epoch as for {@link #take(long, String, List, Consumer)}
-     * @param fingerprint as for {@link #take(long, String, List, Consumer)}
-     * @param records as for {@link #take(long, String, List, Consumer)}
-     * @param callback as for {@link #take(long, String, List, Consumer)}
-     */
-    public void takeUnlessDeleted(
-            final long epoch,
-            final String fingerprint,
-            final List<PeerEntry> records,
-            final Consumer<@Nullable Refusal> callback) {
-        take(epoch, fingerprint, records, true, 0, (refusal, effects) -> callback.accept(refusal));
-    }
-
-    /**
      * Whether a record would give an atomic key a value that may have been deleted without a trace.
      *
      * @param record any record

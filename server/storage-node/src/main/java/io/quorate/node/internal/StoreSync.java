@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> {@link #answer} runs on any thread and may wait for the disk. Everything else happens on the
  * thread of the {@link PeerNetwork}.
  */
-public final class StoreSync {
+public final class StoreSync implements PeerProtocol {
 
     private final PeerRequestHandler handler;
     private final SyncMachine machine;
@@ -141,23 +141,28 @@ public final class StoreSync {
     }
 
     /** Stops pulling and calling peers. Whether the node votes does not change. */
+    @Override
     public void close() {
         machine.close();
     }
 
+    @Override
     public PeerNetwork network() {
         return network;
     }
 
-    PeerAnswer answer(final PeerCall call) {
+    @Override
+    public PeerAnswer answer(final PeerCall call) {
         return handler.answer(call);
     }
 
-    RepairState repair(final @Nullable RepairScope scope) {
+    @Override
+    public RepairState repair(final @Nullable RepairScope scope) {
         return machine.repair(scope);
     }
 
-    StoreHistory history() {
+    @Override
+    public StoreHistory history() {
         return history;
     }
 }

@@ -38,6 +38,9 @@ class ReleasedCommandsTest {
     private static final List<String> FOLDERS =
             List.of("run", "closed", "shard-1", "shard-2", "merged", "load", "sweep", "search", "traced");
 
+    /** For three replicas they are 2 still. With more, quorums of 2 could miss each other. */
+    private static final String QUORUM_DEFAULTS = ".* sets --(read|write)-quorum to 2";
+
     /** The changelog has the step. */
     private static final String REMOVED = "--prepare-sets";
 
@@ -92,6 +95,7 @@ class ReleasedCommandsTest {
 
         final List<String> lost = then.stream()
                 .filter(fact -> !now.contains(fact) && !fact.contains(OptionList.REQUIRES) && !fact.contains(REMOVED))
+                .filter(fact -> !fact.matches(QUORUM_DEFAULTS))
                 .toList();
         final List<String> newlyRequired = now.stream()
                 .filter(fact -> fact.contains(OptionList.REQUIRES) && !then.contains(fact))

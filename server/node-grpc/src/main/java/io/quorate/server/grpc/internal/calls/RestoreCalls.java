@@ -266,22 +266,11 @@ public final class RestoreCalls implements AutoCloseable {
     }
 
     /**
-     * Like {@link #write}, for a backup of the node's own cluster.
-     *
-     * @param ring as for {@link #write}
-     * @param records as for {@link #write}
-     * @throws IOException also if one of them {@link RecordImport#mayBeDeleted}; none is stored then
-     */
-    public void writeUnlessDeleted(final RingState ring, final List<PeerEntry> records) throws IOException {
-        importRecords(ring, records, true, 0);
-    }
-
-    /**
      * Like {@link #write}, and tells what has become of each record.
      *
      * @param ring as for {@link #write}
      * @param records as for {@link #write}
-     * @param refusesDeleted whether to act like {@link #writeUnlessDeleted}
+     * @param refusesDeleted whether the node must store none of them if one {@link RecordImport#mayBeDeleted}
      * @param backupMs since when the records' backups may lack deletes of the node's cluster, in milliseconds since 1970. The node refuses
      *     plain values once it may have purged the tombstone of such a delete. 0 to write them anyway
      * @return an effect for each record

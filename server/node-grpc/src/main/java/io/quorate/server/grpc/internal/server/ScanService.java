@@ -10,7 +10,7 @@ import io.grpc.stub.StreamObserver;
 import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.StorageNode;
 import io.quorate.node.internal.NodeParts;
-import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.PeerProtocol;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.proto.v1.ScanEntry;
@@ -71,7 +71,7 @@ public final class ScanService implements AutoCloseable {
     /** The node must learn nothing from a member that is too old, and must not be fenced by it. */
     private void admit(
             final ScanRequest request, final Object connection, final StreamObserver<ScanResponse> observer) {
-        final StoreSync sync = NodeParts.of(node).sync();
+        final PeerProtocol sync = NodeParts.of(node).sync();
         if (sync == null || !request.hasFrom() || request.getRelease() >= ReleaseNumber.OLDEST_PEER) {
             submit(request, observer);
         } else if (!request.hasHistory()) {
