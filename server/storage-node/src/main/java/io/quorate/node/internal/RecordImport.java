@@ -111,7 +111,7 @@ public final class RecordImport {
      * @param epoch epoch of the ring by which the sender has placed the keys
      * @param fingerprint that ring's fingerprint
      * @param records at most {@link #MAX_RECORDS}
-     * @param refusesDeleted whether to act like {@link #takeUnlessDeleted}
+     * @param refusesDeleted whether to store none of the records if one {@link #mayBeDeleted}
      * @param backupMs since when the records' backups may lack deletes of this cluster, in milliseconds since 1970. All records are
      *     refused if one is a plain value that such a delete, with its tombstone purged, may have removed. 0 to take them anyway
      * @param callback called once, on any thread. The effects count only without a refusal
