@@ -53,14 +53,14 @@ public final class Channels {
         return dialTimeout;
     }
 
-    /** Creates a channel that connects once, at its first call. */
-    // nameResolverFactory is deprecated, but its replacement registers resolvers for the whole process.
-    @SuppressWarnings("deprecation")
     /** Returns the channels of a transport, for calls other than a client's requests. */
     public static Channels of(final Transport transport) {
         return Objects.requireNonNull(transport.unwrap(Channels.class), "a transport for gRPC");
     }
 
+    /** Creates a channel that connects once, at its first call. */
+    // nameResolverFactory is deprecated, but its replacement registers resolvers for the whole process.
+    @SuppressWarnings("deprecation")
     public ManagedChannel open(final NodeDescriptor node, final boolean pingsWithoutCalls, final Runnable heard) {
         final HostPort server = HostPort.parse(node.address());
         channels.removeIf(ManagedChannel::isTerminated);
