@@ -160,7 +160,7 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
 
     private void askCaller(final PeerReleases.Peer peer, final Consumer<@Nullable String> then) {
         final boolean mayBeStale = channels.containsKey(peer.member());
-        final ManagedChannel channel = channelTo(peer.member(), then::accept);
+        final ManagedChannel channel = channelTo(peer.member(), then);
         if (channel != null) {
             askRelease(peer, channel, mayBeStale, then);
         }
