@@ -48,6 +48,7 @@ import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.client.channel.Channels;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,7 +109,7 @@ class GrpcPeersTest {
 
         Untelling(final Member real) throws IOException {
             final Channel channel = channelTo(transport, real.server.port());
-            server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+            server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .addService(new ReplicaGrpc.ReplicaImplBase() {
                         @Override
                         public void scan(final ScanRequest request, final StreamObserver<ScanResponse> observer) {
