@@ -6,10 +6,10 @@ import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
-import io.quorate.node.StoreSync;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.DiskEngines;
 import io.quorate.node.internal.MetricsEndpoint;
+import io.quorate.node.internal.StoreSync;
 import io.quorate.ring.internal.HostPort;
 import io.quorate.ringsource.internal.RingFollower;
 import io.quorate.ringsource.internal.RingSource;
@@ -156,9 +156,7 @@ public final class NodeServer implements AutoCloseable {
         if (whyNoAtomicKeys != null) {
             node.refuseAtomicKeys(whyNoAtomicKeys);
         }
-        if (!settings.shortSets()) {
-            node.refuseShortSets();
-        }
+
         settings.limitAtomicRecords(node);
         sync.onAdvice(settings.onWaiting());
         NodeWarmup.once(config.placement(), settings.warmup());

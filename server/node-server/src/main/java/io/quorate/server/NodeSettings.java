@@ -6,6 +6,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.internal.HostPort;
@@ -48,7 +49,7 @@ record NodeSettings(
         int maxValueBytes,
         boolean allowDataLoss,
         boolean atomicKeys,
-        boolean shortSets,
+
         SyncOptions syncOptions,
         @Nullable Duration tombstoneGrace,
         Consumer<GrpcNodeServerOptions.Builder> grpc,
@@ -258,14 +259,14 @@ record NodeSettings(
     /** Atomic keys would grow with every lease and session, so they are purged even where plain tombstones stay. */
     void limitAtomicRecords(final StorageNode node) {
         if (sync.equals(SyncMode.ALWAYS) && (tombstoneGrace == null || !tombstoneGrace.isZero())) {
-            node.setAtomicHorizonMs(ATOMIC_HORIZON.toMillis());
+            NodeParts.of(node).setAtomicHorizonMs(ATOMIC_HORIZON.toMillis());
         }
-        // Members of older releases purge by this grace, and rely on the others to have it.
+        // Members of 0.9.0 purge by this grace, and rely on the others to have it.
         if (ring == null
                 && tombstoneGrace == null
                 && sync.equals(SyncMode.ALWAYS)
                 && syncOptions.repairEveryNs() != SyncOptions.NEVER) {
-            node.purgeAtomicKeysAfter(DEFAULT_GRACE.toMillis());
+            NodeParts.of(node).purgeAtomicKeysAfter(DEFAULT_GRACE.toMillis());
         }
     }
 

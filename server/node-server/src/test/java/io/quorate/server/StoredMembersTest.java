@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerCall;
+import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.StoreRecord;
 import io.quorate.server.grpc.internal.server.StoreMessages;
@@ -55,13 +58,30 @@ class StoredMembersTest {
     void shouldTellAPeerItsMarkAndTheMembersWhenCallsCrossTheWire() throws Exception {
         try (NodeServer node = builder().peers(names).start()) {
             final StoreRecord peer = new StoreRecord(names.get(1), 1, 1, 1, 1, 1);
-            final PeerCall call = new PeerCall(peer, true, false, 0, NONE, NONE, 0, List.of(), false, null);
-            node.node().answer(StoreMessages.of(StoreMessages.of(call.withWriteMark(7))));
+            final PeerCall call = new PeerCall(
+                    peer,
+                    true,
+                    false,
+                    0,
+                    NONE,
+                    NONE,
+                    0,
+                    List.of(),
+                    false,
+                    null,
+                    false,
+                    ClusterHistory.UNKNOWN,
+                    null,
+                    null,
+                    0);
+            NodeParts.of(node.node()).answer(StoreMessages.of(StoreMessages.of(call.withWriteMark(7))));
 
-            final PeerAnswer answer =
-                    StoreMessages.of(StoreMessages.of(node.node().answer(call)).build());
+            final PeerAnswer answer = StoreMessages.of(
+                    call,
+                    StoreMessages.of(call, NodeParts.of(node.node()).answer(call))
+                            .build());
             assertEquals(7, answer.rememberedMark());
-            assertEquals(names, answer.members());
+            assertEquals(names, ((PeerResult.Known) answer.result()).members());
         }
     }
 

@@ -90,19 +90,6 @@ public final class MemoryEngine implements StorageEngine {
     }
 
     /**
-     * Creates an empty store with limits, for a ring with the default hash.
-     *
-     * @param env source of the store's identity
-     * @param maxEntriesCount largest number of keys, tombstones included, 1 or more
-     * @param maxBytes largest size in bytes, as {@link #usedBytes()} counts it, 1 or more
-     * @deprecated use {@link #MemoryEngine(Env, KeyHash, long, long)}, which also takes the ring's hash
-     */
-    @Deprecated
-    public MemoryEngine(final Env env, final long maxEntriesCount, final long maxBytes) {
-        this(env, RingConfig.DEFAULT.hash(), maxEntriesCount, maxBytes);
-    }
-
-    /**
      * Creates an empty store with limits.
      *
      * @param env provides random bits for the store's UUID
@@ -137,7 +124,7 @@ public final class MemoryEngine implements StorageEngine {
     }
 
     /**
-     * Creates an empty store that keeps a {@link HashTree}, with which a {@link StoreSync} compares it without reading all keys. The tree takes
+     * Creates an empty store that keeps a {@link HashTree}, with which replicas compare it without reading all keys. The tree takes
      * 2 MiB beside the limit.
      *
      * @param env provides random bits for the store's UUID

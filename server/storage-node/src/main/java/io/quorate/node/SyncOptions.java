@@ -4,7 +4,7 @@ import io.quorate.ring.RingConfig;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The options of a {@link StoreSync}.
+ * How a node gets its data from the other replicas, and keeps it in step with theirs.
  *
  * @param readQuorum R of the clients, the highest if they differ; 0 for a majority of the replicas
  * @param bytesPerSecond how fast a store that lacks data pulls it, in bytes of keys and values per second
@@ -24,13 +24,6 @@ public record SyncOptions(
         long reclaimAfterNs,
         long repairEveryNs,
         int writeQuorum) {
-    /**
-     * A pull rate of 16 MiB per second.
-     *
-     * @deprecated the default is {@link #defaultBytesPerSecond()}
-     */
-    @Deprecated
-    public static final long DEFAULT_BYTES_PER_SECOND = 16L << 20;
 
     /** As a time: never accept a loss, never reclaim space, or never repair. */
     public static final long NEVER = Long.MAX_VALUE;

@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.internal.MemberChange;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
@@ -256,8 +257,8 @@ class OperatorSlipTest extends SyncedNodes {
         found();
         final RingState right = node(0).ringState();
         final RingState wrong = withOtherWeight(right);
-        final IllegalArgumentException refusal =
-                assertThrows(IllegalArgumentException.class, () -> node(0).followRing(wrong.reportedBy("a:1")));
+        final IllegalArgumentException refusal = assertThrows(
+                IllegalArgumentException.class, () -> NodeParts.of(node(0)).followRing(wrong.reportedBy("a:1")));
         assertTrue(refusal.getMessage()
                 .endsWith("above 3, the same settings as before, and these members: a:1, b:1, c:1"));
         final NodeRequest read = Caller.reading("key-1").roster(roster(0).number());
@@ -269,7 +270,7 @@ class OperatorSlipTest extends SyncedNodes {
         assertEquals(Standing.ASKING, node(1).standing());
         assertAdvice("these members: a:1, b:1, c:1");
 
-        IntStream.range(0, 3).forEach(number -> node(number)
+        IntStream.range(0, 3).forEach(number -> NodeParts.of(node(number))
                 .followRing(raised(right, 4).reportedBy(members.get(number).name())));
         settle();
         assertAllVoteWithAllKeys();
@@ -397,6 +398,8 @@ class OperatorSlipTest extends SyncedNodes {
     void shouldNotEmptyABackupWhenNothingSaysThatItIsOfThisCluster() {
         tombstoneGraceMs = GRACE_MS;
         foundByAnOlderRelease();
+        IntStream.range(0, 3).forEach(this::startAgain);
+        settle();
         store(0, "only in the backup", 1);
         final Disk backup = backupOf(0);
         backup.remember(StoreHistory.FACT, null);
@@ -501,7 +504,7 @@ class OperatorSlipTest extends SyncedNodes {
         assertEquals(2 * KEYS - 1, keyCount(2));
     }
 
-    // ---- releases without a history
+    // ---- stores without a history
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -509,12 +512,12 @@ class OperatorSlipTest extends SyncedNodes {
         foundByAnOlderRelease();
         source = hasSource ? new Source() : null;
         for (int number = 0; number < 3; number++) {
-            assertNull(historyOf(0));
-            olderRelease.remove(members.get(number).name());
+            assertTrue(number == 0 || historyOf(0) == null);
             startAgain(number);
             run(30 * SECOND_NS);
-            assertAllVoteWithAllKeys();
         }
+
+        assertAllVoteWithAllKeys();
 
         assertNotNull(historyOf(0));
         assertEquals(List.of(historyOf(0), historyOf(0)), List.of(historyOf(1), historyOf(2)));
@@ -524,7 +527,7 @@ class OperatorSlipTest extends SyncedNodes {
     @Test
     void shouldLeaveAFolderWithoutAHistoryAloneWhenTheUpgradeBeganOnEmptyFolders() {
         final Disk[] real = foundByAnOlderRelease();
-        olderRelease.clear();
+
         startAll();
         settle();
         putBack(real, 0);
@@ -538,8 +541,9 @@ class OperatorSlipTest extends SyncedNodes {
     }
 
     private Disk[] foundByAnOlderRelease() {
-        members.forEach(member -> olderRelease.add(member.name()));
-        return found();
+        final Disk[] found = found();
+        stopAndForgetHistories();
+        return found;
     }
 
     // ---- helpers

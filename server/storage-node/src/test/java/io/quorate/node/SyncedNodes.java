@@ -6,7 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.internal.HistoryRecord;
 import io.quorate.node.internal.HistorySource;
 import io.quorate.node.internal.MemberChange;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.StoreSync;
+import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
+import io.quorate.node.internal.message.PeerResult;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingState;
@@ -25,9 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +71,6 @@ abstract class SyncedNodes {
     /** The history in the ring's source; null if the members are fixed. */
     @Nullable
     Source source;
-    /** Nodes that answer and ask as a release without histories does. */
-    final Set<String> olderRelease = new TreeSet<>();
 
     final List<String> advice = new ArrayList<>();
 
@@ -152,6 +154,14 @@ abstract class SyncedNodes {
     void startAgain(final int number) {
         disks[number].boots++;
         restart(number);
+    }
+
+    /** Stops all nodes, and leaves their stores as release 2 has written them: without a history. */
+    void stopAndForgetHistories() {
+        for (int number = 0; number < members.size(); number++) {
+            stop(number);
+            disks[number].remember(StoreHistory.FACT, null);
+        }
     }
 
     StoreRecord ownStore(final int number) {
@@ -269,38 +279,6 @@ abstract class SyncedNodes {
         }
     }
 
-    static PeerCall withoutHistory(final PeerCall call) {
-        return new PeerCall(
-                call.from(),
-                call.votes(),
-                call.fence(),
-                call.ringEpoch(),
-                call.start(),
-                call.end(),
-                call.limitCount(),
-                call.keys(),
-                call.forgets(),
-                call.digests());
-    }
-
-    static PeerAnswer withoutHistory(final PeerAnswer answer) {
-        return new PeerAnswer(
-                answer.self(),
-                answer.standing(),
-                answer.isNew(),
-                answer.hasVoted(),
-                answer.remembered(),
-                answer.knowsAsker(),
-                answer.stores(),
-                answer.ringEpoch(),
-                answer.isHelp(),
-                answer.entries(),
-                answer.next(),
-                answer.checksum(),
-                answer.equalParts(),
-                answer.tombstoneGraceMs());
-    }
-
     final class Peers implements PeerNetwork {
         final @Nullable StorageNode self;
         final int number;
@@ -331,15 +309,16 @@ abstract class SyncedNodes {
                 for (int i = 0; i < members.size() && !isLost; i++) {
                     final StorageNode other = nodes[i];
                     if (members.get(i).name().equals(member) && other != null) {
-                        final boolean isOlder = olderRelease.contains(member)
-                                || olderRelease.contains(call.from().member());
+
                         final PeerAnswer answer;
                         try {
-                            answer = isOlder ? withoutHistory(other.answer(withoutHistory(call))) : other.answer(call);
+                            answer = NodeParts.of(other).answer(call);
                         } catch (final UncheckedIOException | IllegalStateException e) {
                             break;
                         }
-                        pulledCount += answer.entries().size();
+                        pulledCount += answer.result() instanceof PeerResult.Records records
+                                ? records.entries().size()
+                                : 0;
                         callback.onAnswer(answer);
                         return;
                     }

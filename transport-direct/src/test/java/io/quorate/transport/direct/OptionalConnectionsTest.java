@@ -2,14 +2,12 @@ package io.quorate.transport.direct;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.Transport;
-import io.quorate.transport.direct.internal.calls.RequestCopy;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.internal.LentLoop;
 import io.quorate.transport.internal.packet.Welcome;
@@ -47,19 +45,6 @@ class OptionalConnectionsTest {
                     .forEach(loop -> SeveralLoopsTest.isAnsweredOn(loop, first.connection, first.listener));
             assertEquals(List.of(ReplicaListener.CONNECTED), first.listener.states());
             new Caller(transport, NodeDescriptor.of(node.address())).dialInVain();
-        }
-    }
-
-    @Test
-    void shouldEvictASecondaryConnectionWhenItsClientTellsNoRole() throws IOException {
-        try (RealNode node = new RealNode(options -> options.maxConnections(1));
-                Caller older = new Caller(node.address(), options -> options.eventLoopThreads(1)).dial();
-                Caller needed = new Caller(node.address())) {
-            older.ask(new RequestCopy());
-
-            needed.dial().ask(Caller.read("key"));
-
-            assertTrue(older.awaitDisconnected().endsWith("no room for optional connections"));
         }
     }
 

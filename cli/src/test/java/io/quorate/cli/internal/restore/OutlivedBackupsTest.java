@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cli.Cli;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.PeerCall;
+import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.StoreRecord;
 import io.quorate.server.NodeServer;
@@ -60,14 +61,16 @@ class OutlivedBackupsTest {
 
     /** As the call of a peer would, which carries the cluster's history. */
     private static void tellOfPurge(final NodeServer node, final long timestamp) {
-        final ClusterHistory known = Objects.requireNonNull(
-                node.node().answer(handshake(ClusterHistory.UNKNOWN)).history());
-        node.node().answer(handshake(known.withPurge(timestamp)));
+        final ClusterHistory known = Objects.requireNonNull(NodeParts.of(node.node())
+                .answer(handshake(ClusterHistory.UNKNOWN))
+                .history());
+        NodeParts.of(node.node()).answer(handshake(known.withPurge(timestamp)));
     }
 
     private static PeerCall handshake(final ClusterHistory history) {
         final StoreRecord peer = new StoreRecord("peer:1", 1, 1, 1, 1, 1);
-        return new PeerCall(peer, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history);
+        return new PeerCall(
+                peer, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history, null, null, 0);
     }
 
     private Cli.Result restore(final NodeServer node, final String... more) {

@@ -10,7 +10,8 @@ import io.quorate.AtomicKeys;
 import io.quorate.QuorateClient;
 import io.quorate.cli.Cli;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.server.NodeServer;
@@ -48,7 +49,7 @@ class PurgedKeysRestoreTest {
     @BeforeEach
     void startOldCluster() throws Exception {
         old = start("old", 3);
-        old.forEach(node -> node.node().setAtomicHorizonMs(1_000));
+        old.forEach(node -> NodeParts.of(node.node()).setAtomicHorizonMs(1_000));
         keys = keysOf(old.get(0));
         for (final String key : List.of("early", "late", "kept")) {
             keys.put(key, "valid");
@@ -179,7 +180,7 @@ class PurgedKeysRestoreTest {
             final List<PeerEntry> records = calls.scan(new byte[0], 0).records();
             kill("early", 2);
 
-            assertThrows(IOException.class, () -> calls.writeUnlessDeleted(ring, records));
+            assertThrows(IOException.class, () -> calls.importRecords(ring, records, true, 0));
 
             assertEquals(2, old.get(0).node().entryCount());
         }

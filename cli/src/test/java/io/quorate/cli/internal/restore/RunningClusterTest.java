@@ -3,7 +3,7 @@ package io.quorate.cli.internal.restore;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
@@ -30,9 +30,7 @@ class RunningClusterTest {
                     new RestoreCalls(transport, NodeDescriptor.of(member), Duration.ofSeconds(60)),
                     new VoteWatch(member, beforeRestart),
                     Duration.ZERO,
-                    cluster.ring().epoch(),
-                    /* canSeek= */ false,
-                    /* predatesAtomicKeys= */ false);
+                    cluster.ring().epoch());
 
             scan.seek(new byte[0], null);
 

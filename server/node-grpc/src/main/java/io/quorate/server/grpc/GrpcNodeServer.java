@@ -10,6 +10,7 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeMeter;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.NodeParts;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.ring.Standing;
@@ -23,7 +24,6 @@ import io.quorate.server.grpc.internal.server.MessageMemory;
 import io.quorate.server.grpc.internal.server.NodeStream;
 import io.quorate.server.grpc.internal.server.ReplicaMethods;
 import io.quorate.server.grpc.internal.server.RestoreService;
-import io.quorate.server.grpc.internal.server.RosterlessClients;
 import io.quorate.server.grpc.internal.server.ScanService;
 import io.quorate.server.grpc.internal.server.StreamsPerConnection;
 import io.quorate.server.grpc.internal.server.gate.ConnectionGate;
@@ -144,7 +144,7 @@ public final class GrpcNodeServer implements AutoCloseable {
      * @throws IllegalArgumentException if other machines can reach the host and that is not allowed
      */
     public static GrpcNodeServer start(final StorageNode node, final GrpcNodeServerOptions options) throws IOException {
-        return start(node, new RosterlessClients(node::handle, node::ringState), options);
+        return start(node, node::handle, options);
     }
 
     /** With a handler between gRPC and the node. */
@@ -218,7 +218,7 @@ public final class GrpcNodeServer implements AutoCloseable {
             throw new IOException("cannot listen on " + options.listen() + ": " + cause.getMessage(), e);
         }
         loops.trimRegularly();
-        loops.watchLoad(node::noteOverload);
+        loops.watchLoad(NodeParts.of(node)::noteOverload);
         final GrpcNodeServer started = new GrpcNodeServer(
                 node,
                 server,
@@ -344,8 +344,9 @@ public final class GrpcNodeServer implements AutoCloseable {
         health.setStatus(KVStoreGrpc.SERVICE_NAME, ServingStatus.SERVING);
         health.setStatus(ReplicaGrpc.SERVICE_NAME, ServingStatus.SERVING);
         health.setStatus(StreamMethod.SERVICE, ServingStatus.SERVING);
-        node.onStanding(standing ->
-                health.setStatus(VOTE, standing == Standing.VOTES ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
+        NodeParts.of(node)
+                .onStanding(standing -> health.setStatus(
+                        VOTE, standing == Standing.VOTES ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
         if (credentials != null) {
             credentials
                     .files()

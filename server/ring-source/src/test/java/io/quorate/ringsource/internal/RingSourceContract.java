@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.ClusterHistory;
 import io.quorate.node.internal.HistoryRecord;
+import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingMember;
@@ -93,7 +93,7 @@ public abstract class RingSourceContract {
             final List<Future<HistoryRecord>> results = new ArrayList<>();
             for (int i = 1; i <= 4; i++) {
                 final HistoryRecord founding = new HistoryRecord(
-                        new ClusterHistory(new UUID(i, i), ClusterHistory.Origin.FOUNDED, 0, 0, 0, false),
+                        new ClusterHistory(new UUID(i, i), ClusterHistory.Origin.FOUNDED, 0, 0, 0, false, 0, 0, 0),
                         List.of(new StoreRecord("a:1", i, i, 1, 1, i)));
                 results.add(threads.submit(() -> {
                     try (RingSource own = open()) {

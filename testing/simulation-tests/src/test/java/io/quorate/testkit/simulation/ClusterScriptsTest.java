@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
 import io.quorate.metrics.OperationKind;
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.PeerCall;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.StoreRecord;
 import io.quorate.testkit.check.Operation;
@@ -227,7 +227,9 @@ final class ClusterScriptsTest {
                 null,
                 false,
                 history,
-                null);
+                null,
+                null,
+                0);
     }
 
     private boolean hasBegunAJoin(final int node) {

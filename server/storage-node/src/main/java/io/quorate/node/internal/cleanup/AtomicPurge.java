@@ -1,8 +1,9 @@
 package io.quorate.node.internal.cleanup;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerEntry;
-import io.quorate.node.PurgeStep;
+import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PeerResult;
+import io.quorate.node.internal.message.PurgeStep;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.PeerRequest.PurgeAtomic;
 import io.quorate.node.internal.peer.Peers;
@@ -172,7 +173,11 @@ final class AtomicPurge implements Stage {
                 then.accept(false);
             } else {
                 held.add(members.self(), own);
-                answered.answers().forEach((member, answer) -> held.add(member, answer.entries()));
+                // A member that was asked about no key has answered about strays.
+                answered.answers()
+                        .forEach((member, answer) -> held.add(
+                                member,
+                                answer.result() instanceof PeerResult.Records told ? told.entries() : List.of()));
                 purge(held, members, then);
             }
         });

@@ -1,11 +1,11 @@
 package io.quorate.node.internal.peer;
 
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.StoreRoster.Phase;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.ring.CurrentRing;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,8 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 public final class Handshakes {
-    /** Keeps its released name, which logging configurations may use. */
-    private static final Logger LOG = LoggerFactory.getLogger("io.quorate.node.internal.peer.Greetings");
+    private static final Logger LOG = LoggerFactory.getLogger(Handshakes.class);
 
     private static final long FIRST_PAUSE_NS = 50_000_000;
     private static final long MAX_PAUSE_NS = 1_000_000_000;

@@ -1,13 +1,13 @@
 package io.quorate.node.internal.peer;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.HistoryRecord;
 import io.quorate.node.internal.HistorySource;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.WriteMarks;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.ring.PullPlan;
 import io.quorate.ring.StoreRecord;
@@ -154,7 +154,7 @@ public final class PeerAnswers {
             return null;
         }
         return foreignAnswers.values().stream()
-                .filter(answer -> answer.history() != null && answer.history().isSettled())
+                .filter(answer -> answer.history().isSettled())
                 .filter(answer -> answer.votes() || !history.isSettled())
                 .filter(answer -> answer.ringEpoch() != ring.epoch() || ring.isSameAs(answer))
                 .max(Comparator.comparing(PeerAnswer::votes).thenComparing(ring::isSameAs))
@@ -172,17 +172,11 @@ public final class PeerAnswers {
                 || latest.values().stream().anyMatch(answer -> !answer.isNew() || answer.remembered() != null);
     }
 
-    /** Whether all peers that have answered run a release with histories. Until then, the cluster gets no ID. */
-    public boolean allHaveAHistory() {
-        return latest.values().stream().allMatch(answer -> answer.history() != null);
-    }
-
-    /** Whether all peers that have answered with a history propose this ID. */
+    /** Whether all peers that have answered propose this ID. */
     public boolean allPropose(final UUID id) {
         return latest.values().stream()
                 .map(PeerAnswer::history)
-                .allMatch(theirs ->
-                        theirs == null || (!theirs.isSettled() && theirs.id().equals(id)));
+                .allMatch(theirs -> !theirs.isSettled() && theirs.id().equals(id));
     }
 
     // ---- which ring

@@ -1,11 +1,11 @@
 package io.quorate.node.internal.peer;
 
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.WriteMarks;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.store.PeerClocks;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.StoreRecord;
@@ -68,14 +68,12 @@ public final class Peers {
     }
 
     /** Returns why the answer must not be used, or null. */
-    private @Nullable String merge(final @Nullable ClusterHistory theirs) {
+    private @Nullable String merge(final ClusterHistory theirs) {
         if (history.get().contradicts(theirs)) {
             return OTHER_CLUSTER;
         }
         try {
-            if (theirs != null) {
-                history.merge(theirs);
-            }
+            history.merge(theirs);
             return null;
         } catch (final UncheckedIOException e) {
             return "its answer cannot be written down here: " + e.getMessage();

@@ -1,8 +1,8 @@
 package io.quorate.node.internal.ring;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
@@ -82,11 +82,9 @@ public final class CurrentRing {
         return snapshot.epoch();
     }
 
-    /** Whether a peer places keys as this node does. Older releases report only their epoch. */
+    /** Whether a peer places keys as this node does.  */
     public boolean isSameAs(final PeerAnswer answer) {
-        return answer.fingerprint() == null
-                ? answer.ringEpoch() == epoch()
-                : answer.fingerprint().equals(state.fingerprintText());
+        return answer.fingerprint().equals(state.fingerprintText());
     }
 
     /** Whether a change of members is under way. */

@@ -1,7 +1,7 @@
 package io.quorate.node.internal.sync;
 
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.LocalStore;
@@ -30,8 +30,7 @@ final class Salvage extends JoinPuller {
             return true;
         }
         for (final PeerAnswer answer : answers) {
-            // An older release serves pages only while it votes, and then the join has read it already.
-            if (answer.history() != null && members.add(answer.member())) {
+            if (members.add(answer.member())) {
                 pulls.add(answer.self(), ranges.get());
             }
         }

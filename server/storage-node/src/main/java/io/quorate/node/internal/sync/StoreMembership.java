@@ -1,13 +1,13 @@
 package io.quorate.node.internal.sync;
 
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.PeerAnswer;
 import io.quorate.node.internal.HistoryRecord;
 import io.quorate.node.internal.HistorySource;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.peer.PeerAnswers;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.ring.NodeRing;
@@ -83,7 +83,7 @@ final class StoreMembership {
         final HistoryRecord record = record();
         final PeerAnswer better = record.history().isSettled() ? null : answers.betterCluster();
         if (better != null) {
-            identity.choose(Objects.requireNonNull(better.history()), PeerAnswers.storesOf(better));
+            identity.choose(better.history(), PeerAnswers.storesOf(better));
             return true;
         }
         if (record.history().isSettled()
@@ -129,12 +129,10 @@ final class StoreMembership {
                         tried);
     }
 
-    /** Bootstraps the cluster with the stores that have answered. It gets an ID only if all of them can keep one. */
+    /** Bootstraps the cluster with the stores that have answered.  */
     void bootstrap(final UUID proposal) {
         roster.learn(answers.all().stream().map(PeerAnswer::self).toList());
-        if (answers.allHaveAHistory()) {
-            history.settle(proposal, ClusterHistory.Origin.FOUNDED);
-        }
+        history.settle(proposal, ClusterHistory.Origin.FOUNDED);
     }
 
     /** Gives an ID to a cluster that an older release has bootstrapped, once all members agree. Returns whether it did. */
@@ -143,7 +141,6 @@ final class StoreMembership {
         return !history.isSettled()
                 && mergeRecord()
                 && answers.areComplete()
-                && answers.allHaveAHistory()
                 && answers.allPropose(proposal)
                 && history.settle(proposal, ClusterHistory.Origin.UPGRADED);
     }

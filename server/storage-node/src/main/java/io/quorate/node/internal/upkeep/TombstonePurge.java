@@ -1,14 +1,13 @@
 package io.quorate.node.internal.upkeep;
 
-import io.quorate.node.ClusterHistory;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.PeerNetwork;
-import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.message.PurgeLimits;
 import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.CurrentRing;
@@ -178,9 +177,7 @@ final class TombstonePurge implements KeySweep.Rules {
                     "deleted keys keep their space, because {} has another tombstone grace: give all nodes the same",
                     answer.self().member());
         }
-        // A release without a horizon does not record the limit with which it has voted.
-        final ClusterHistory theirs = answer.atomicHorizonMs() == 0 ? null : answer.history();
-        storedLimit = PurgeLimits.min(storedLimit, theirs == null ? 0 : theirs.purgedUpTo());
+        storedLimit = PurgeLimits.min(storedLimit, answer.history().purgedUpTo());
         // Without a ring's source, members of one epoch may have been given different lists.
         return isSame && ring.isSameAs(answer);
     }

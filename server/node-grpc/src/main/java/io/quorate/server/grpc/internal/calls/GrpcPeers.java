@@ -3,9 +3,10 @@ package io.quorate.server.grpc.internal.calls;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.quorate.node.PeerAnswer;
-import io.quorate.node.PeerCall;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.internal.PeerNetwork;
+import io.quorate.node.internal.message.PeerAnswer;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.proto.v1.ScanResponse;
 import io.quorate.ring.NodeDescriptor;
@@ -22,12 +23,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The other members of a node's ring, over gRPC: for a {@link io.quorate.node.StoreSync}.
+ * The other members of a node's ring, over gRPC: for a {@link io.quorate.node.internal.StoreSync}.
  *
  * <p><b>Threads.</b> One thread of its own makes all callbacks. {@link #close} waits for it.
  */
@@ -42,6 +44,7 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
     private final GrpcTransport transport;
     private final ScheduledExecutorService thread;
     private final Map<String, NodeDescriptor> members = new TreeMap<>();
+    private final PeerReleases releases = new PeerReleases(TIMEOUT_NS);
     /** Connections by member, used on the thread alone. */
     private final Map<String, ManagedChannel> channels = new TreeMap<>();
 
@@ -107,17 +110,8 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
 
     /** A connection from earlier may have ended unseen, by its age or a restart. The call then gets a new one: all calls are idempotent. */
     private void start(final String member, final PeerCall call, final Callback callback, final boolean mayBeStale) {
-        final NodeDescriptor node = members.get(member);
-        if (node == null) {
-            callback.onFailure("is not in the ring");
-            return;
-        }
-        final ManagedChannel channel;
-        try {
-            channel = channels.computeIfAbsent(
-                    member, name -> Channels.of(transport).open(node, true, () -> {}));
-        } catch (final RuntimeException | LinkageError e) {
-            callback.onFailure("cannot be dialled: " + Causes.ofThrown(e));
+        final ManagedChannel channel = channelTo(member, callback::onFailure);
+        if (channel == null) {
             return;
         }
         final boolean readsKeys = call.limitCount() > 0
@@ -127,7 +121,69 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
                 || call.purgeStep() != null;
         ReplicaGrpc.newStub(channel)
                 .withDeadlineAfter(readsKeys ? PAGE_TIMEOUT_NS : TIMEOUT_NS, TimeUnit.NANOSECONDS)
-                .scan(StoreMessages.of(call), new Answer(member, channel, callback, mayBeStale ? call : null));
+                .scan(StoreMessages.of(call), new Answer(member, channel, callback, call, mayBeStale));
+    }
+
+    /** Returns null after it has told why there is none. */
+    private @Nullable ManagedChannel channelTo(final String member, final Consumer<String> onFailure) {
+        final NodeDescriptor node = members.get(member);
+        if (node == null) {
+            onFailure.accept("is not in the ring");
+            return null;
+        }
+        try {
+            return channels.computeIfAbsent(
+                    member, name -> Channels.of(transport).open(node, true, () -> {}));
+        } catch (final RuntimeException | LinkageError e) {
+            onFailure.accept("cannot be dialled: " + Causes.ofThrown(e));
+            return null;
+        }
+    }
+
+    @Override
+    public void checkRelease(final String caller, final Object connection, final Consumer<@Nullable String> then) {
+        final PeerReleases.Peer peer = new PeerReleases.Peer(caller, connection, true);
+        if (releases.isAccepted(peer)) {
+            then.accept(null);
+            return;
+        }
+        after(0, () -> {
+            if (members.containsKey(caller)) {
+                askCaller(peer, then);
+            } else {
+                // With --peers, a new member pulls before this node lists it. A node dials no address that a caller
+                // names.
+                then.accept(null);
+            }
+        });
+    }
+
+    private void askCaller(final PeerReleases.Peer peer, final Consumer<@Nullable String> then) {
+        final boolean mayBeStale = channels.containsKey(peer.member());
+        final ManagedChannel channel = channelTo(peer.member(), then);
+        if (channel != null) {
+            askRelease(peer, channel, mayBeStale, then);
+        }
+    }
+
+    /** {@code then} runs on the thread, with null if the peer is accepted. */
+    private void askRelease(
+            final PeerReleases.Peer peer,
+            final ManagedChannel channel,
+            final boolean mayBeStale,
+            final Consumer<@Nullable String> then) {
+        releases.ask(
+                peer,
+                channel,
+                verdict -> after(0, () -> then.accept(verdict)),
+                status -> after(0, () -> {
+                    drop(peer.member(), channel);
+                    if (mayBeStale && status.getCode() == Status.Code.UNAVAILABLE) {
+                        askCaller(peer, then);
+                    } else {
+                        then.accept("cannot be asked for its release: " + Causes.ofHandshake(status));
+                    }
+                }));
     }
 
     /** Drops a connection, so that the next call makes a new one. */
@@ -154,18 +210,21 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         private final String member;
         private final ManagedChannel channel;
         private final Callback callback;
-        private final @Nullable PeerCall again;
+        private final PeerCall call;
+        private final boolean mayBeStale;
         private @Nullable ScanResponse response;
 
         Answer(
                 final String member,
                 final ManagedChannel channel,
                 final Callback callback,
-                final @Nullable PeerCall again) {
+                final PeerCall call,
+                final boolean mayBeStale) {
             this.member = member;
             this.channel = channel;
             this.callback = callback;
-            this.again = again;
+            this.call = call;
+            this.mayBeStale = mayBeStale;
         }
 
         @Override
@@ -178,8 +237,8 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
             final Status status = Status.fromThrowable(thrown);
             after(0, () -> {
                 drop(member, channel);
-                if (again != null && status.getCode() == Status.Code.UNAVAILABLE) {
-                    start(member, again, callback, false);
+                if (mayBeStale && status.getCode() == Status.Code.UNAVAILABLE) {
+                    start(member, call, callback, false);
                 } else {
                     callback.onFailure(Causes.ofHandshake(status));
                 }
@@ -188,18 +247,41 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
 
         @Override
         public void onCompleted() {
-            final ScanResponse taken = response;
+            final ScanResponse taken = response == null ? ScanResponse.getDefaultInstance() : response;
             after(0, () -> {
-                final PeerAnswer answer;
-                try {
-                    answer = StoreMessages.of(taken == null ? ScanResponse.getDefaultInstance() : taken);
-                } catch (final IllegalArgumentException | OutOfMemoryError e) {
-                    drop(member, channel);
-                    callback.onFailure(String.valueOf(e.getMessage()));
-                    return;
+                if (!taken.hasPeer() || taken.getPeer().getRelease() >= ReleaseNumber.OLDEST_PEER) {
+                    deliver(taken);
+                } else {
+                    checkAndDeliver(taken);
                 }
-                callback.onAnswer(answer);
             });
+        }
+
+        private void checkAndDeliver(final ScanResponse taken) {
+            final PeerReleases.Peer peer = new PeerReleases.Peer(member, channel, false);
+            if (releases.isAccepted(peer)) {
+                deliver(taken);
+                return;
+            }
+            askRelease(peer, channel, false, problem -> {
+                if (problem == null) {
+                    deliver(taken);
+                } else {
+                    callback.onFailure(problem);
+                }
+            });
+        }
+
+        private void deliver(final ScanResponse taken) {
+            final PeerAnswer answer;
+            try {
+                answer = StoreMessages.of(call, taken);
+            } catch (final IllegalArgumentException | OutOfMemoryError e) {
+                drop(member, channel);
+                callback.onFailure(String.valueOf(e.getMessage()));
+                return;
+            }
+            callback.onAnswer(answer);
         }
     }
 }

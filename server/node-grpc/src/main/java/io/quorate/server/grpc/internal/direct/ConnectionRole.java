@@ -1,9 +1,6 @@
 package io.quorate.server.grpc.internal.direct;
 
 import io.quorate.serving.internal.limits.ConnectionCounts;
-import io.quorate.transport.ReplicaRequest;
-import io.quorate.transport.internal.frame.RequestFrameReader;
-import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;
 
 /**
@@ -16,7 +13,6 @@ final class ConnectionRole {
     private final ConnectionCounts counts;
     private final ConnectionCounts.Place place;
     private final ConnectionCounts.Eviction eviction;
-    private boolean isKnown;
     private boolean asksForRoom;
     private boolean isRoomTold;
 
@@ -31,7 +27,6 @@ final class ConnectionRole {
 
     /** Takes the client's word. Returns false if the connection is optional and there is no room for it. */
     boolean onTold(final boolean isOptional) {
-        isKnown = true;
         asksForRoom = true;
         if (!isOptional) {
             counts.markNeeded(place);
@@ -39,22 +34,6 @@ final class ConnectionRole {
         }
         counts.markOptional(place, eviction);
         return counts.hasRoom(place, 0);
-    }
-
-    /**
-     * Clients of release 4 tell no role. But only their optional connections begin with a request for the ring that has
-     * no flags. Those stay until their place is needed, since such a client would dial again every second.
-     */
-    void onPacket(final PacketReader packet) {
-        if (isKnown || packet.type() != Packets.FRAME) {
-            return;
-        }
-        isKnown = true;
-        final RequestFrameReader first =
-                new RequestFrameReader().wrap(packet.buffer(), packet.offset(), packet.length());
-        if (first.next() && first.kind() == ReplicaRequest.RING_STATE && first.flags() == 0) {
-            counts.markOptional(place, eviction);
-        }
     }
 
     /** Adds a packet if the room has changed; returns whether it has. */

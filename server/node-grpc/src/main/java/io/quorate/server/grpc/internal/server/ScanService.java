@@ -2,11 +2,16 @@ package io.quorate.server.grpc.internal.server;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Grpc;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.PeerProtocol;
+import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.proto.v1.ScanEntry;
 import io.quorate.proto.v1.ScanRequest;
@@ -14,6 +19,7 @@ import io.quorate.proto.v1.ScanResponse;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.grpc.internal.wire.WireFailure;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -53,7 +59,40 @@ public final class ScanService implements AutoCloseable {
     }
 
     ServerCallHandler<ScanRequest, ScanResponse> handler() {
-        return ServerCalls.asyncUnaryCall(this::submit);
+        return (call, headers) -> {
+            final Object connection =
+                    Objects.requireNonNullElse(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), call);
+            return ServerCalls.<ScanRequest, ScanResponse>asyncUnaryCall(
+                            (request, observer) -> admit(request, connection, observer))
+                    .startCall(call, headers);
+        };
+    }
+
+    /** The node must learn nothing from a member that is too old, and must not be fenced by it. */
+    private void admit(
+            final ScanRequest request, final Object connection, final StreamObserver<ScanResponse> observer) {
+        final PeerProtocol sync = NodeParts.of(node).sync();
+        if (sync == null || !request.hasFrom() || request.getRelease() >= ReleaseNumber.OLDEST_PEER) {
+            submit(request, observer);
+        } else if (!request.hasHistory()) {
+            refuse(request, observer, ReleaseNumber.upgradeAdvice(ReleaseNumber.UNKNOWN));
+        } else {
+            sync.network().checkRelease(request.getFrom().getMember(), connection, problem -> {
+                if (problem == null) {
+                    submit(request, observer);
+                } else {
+                    refuse(request, observer, problem);
+                }
+            });
+        }
+    }
+
+    private void refuse(final ScanRequest request, final StreamObserver<ScanResponse> observer, final String problem) {
+        fail(
+                observer,
+                ReplicaListener.REFUSED,
+                ReplicaListener.CODE_UNKNOWN,
+                request.getFrom().getMember() + " " + problem);
     }
 
     @Override
@@ -92,7 +131,8 @@ public final class ScanService implements AutoCloseable {
 
     private ScanResponse page(final ScanRequest request) {
         if (request.hasFrom()) {
-            return StoreMessages.of(node.answer(StoreMessages.of(request)))
+            final PeerCall call = StoreMessages.of(request);
+            return StoreMessages.of(call, NodeParts.of(node).answer(call))
                     .setNode(ReplicaMethods.infoOf(node))
                     .build();
         }

@@ -1,8 +1,11 @@
-package io.quorate.node;
+package io.quorate.node.internal;
 
-import io.quorate.node.internal.StoreOrigin;
+import io.quorate.node.NodeReply;
+import io.quorate.node.ReplySink;
+import io.quorate.node.StorageNode;
 import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.store.InFlight;
 import io.quorate.ring.RingState;
 import io.quorate.ring.internal.AtomicNames;
@@ -65,6 +68,7 @@ public final class RecordImport {
             false);
 
     private final StorageNode node;
+    private final NodeParts parts;
 
     /**
      * Creates an import into a node.
@@ -73,6 +77,7 @@ public final class RecordImport {
      */
     public RecordImport(final StorageNode node) {
         this.node = node;
+        this.parts = NodeParts.of(node);
     }
 
     /**
@@ -81,7 +86,7 @@ public final class RecordImport {
      * @return the origin of its store
      */
     public StoreOrigin origin() {
-        return StoreOrigin.of(node.store().engine().facts());
+        return StoreOrigin.of(parts.store().engine().facts());
     }
 
     /**
@@ -106,7 +111,7 @@ public final class RecordImport {
      * @param epoch epoch of the ring by which the sender has placed the keys
      * @param fingerprint that ring's fingerprint
      * @param records at most {@link #MAX_RECORDS}
-     * @param refusesDeleted whether to act like {@link #takeUnlessDeleted}
+     * @param refusesDeleted whether to store none of the records if one {@link #mayBeDeleted}
      * @param backupMs since when the records' backups may lack deletes of this cluster, in milliseconds since 1970. All records are
      *     refused if one is a plain value that such a delete, with its tombstone purged, may have removed. 0 to take them anyway
      * @param callback called once, on any thread. The effects count only without a refusal
@@ -133,7 +138,7 @@ public final class RecordImport {
             if (refusesDeleted
                     && records.stream()
                             .anyMatch(record ->
-                                    mayBeDeleted(record, node.store().ballots().get(), node.wallMs()))) {
+                                    mayBeDeleted(record, parts.store().ballots().get(), parts.wallMs()))) {
                 tally.fail(new Refusal("it has purged atomic keys since the backups were checked", false));
             } else if (hasOutlivedGrace(records, backupMs)) {
                 tally.fail(OUTLIVED_GRACE);
@@ -145,22 +150,6 @@ public final class RecordImport {
             tally.fail(OUT_OF_MEMORY);
         }
         tally.ended();
-    }
-
-    /**
-     * Like {@link #take(long, String, List, Consumer)}, for a backup of the node's own cluster: refuses all records if one {@link #mayBeDeleted}.
-     *
-     * @param epoch as for {@link #take(long, String, List, Consumer)}
-     * @param fingerprint as for {@link #take(long, String, List, Consumer)}
-     * @param records as for {@link #take(long, String, List, Consumer)}
-     * @param callback as for {@link #take(long, String, List, Consumer)}
-     */
-    public void takeUnlessDeleted(
-            final long epoch,
-            final String fingerprint,
-            final List<PeerEntry> records,
-            final Consumer<@Nullable Refusal> callback) {
-        take(epoch, fingerprint, records, true, 0, (refusal, effects) -> callback.accept(refusal));
     }
 
     /**
@@ -186,7 +175,7 @@ public final class RecordImport {
      * @since 0.10.0
      */
     public void setRestoring(final boolean value) {
-        node.restoreMark().set(value);
+        parts.restoreMark().set(value);
     }
 
     /**
@@ -196,12 +185,12 @@ public final class RecordImport {
      * @since 0.10.0
      */
     public boolean isRestoring() {
-        return node.restoreMark().isSet();
+        return parts.restoreMark().isSet();
     }
 
     /** {@return whether the node has, or has had, records of atomic keys} */
     public boolean hasAtomicKeys() {
-        return node.store().mayHaveAtomicKeys();
+        return parts.store().mayHaveAtomicKeys();
     }
 
     /**
@@ -211,18 +200,13 @@ public final class RecordImport {
      * @since 0.7.0
      */
     public boolean hasOpenClockReset() {
-        final StoreHistory history = node.history();
+        final StoreHistory history = parts.history();
         return history != null && history.hasOpenClockReset();
-    }
-
-    /** {@return for how long the cluster remembers a deleted atomic key, in milliseconds} */
-    public long atomicHorizonMs() {
-        return node.store().ballots().horizonMs();
     }
 
     /** Every member records a purge before any tombstone is gone. The clock of a delete may be behind that of a backup. */
     private boolean hasOutlivedGrace(final List<PeerEntry> records, final long backupMs) {
-        final long purgedUpTo = node.store().grace().plainPurgedUpTo();
+        final long purgedUpTo = parts.store().grace().plainPurgedUpTo();
         return backupMs != 0
                 && purgedUpTo != 0
                 && HybridLogicalClock.wallMsOf(purgedUpTo) >= backupMs - HybridLogicalClock.DEFAULT_MAX_AHEAD_MS
@@ -234,7 +218,7 @@ public final class RecordImport {
 
     /** Later states of the key may have been purged. The restored one must not deny that their changes were applied. */
     private PeerEntry markedIfForgotten(final PeerEntry record) {
-        final long purgedUpTo = node.store().ballots().get();
+        final long purgedUpTo = parts.store().ballots().get();
         if (!AtomicNames.isState(record.key()) || Long.compareUnsigned(record.timestamp(), purgedUpTo) > 0) {
             return record;
         }
@@ -310,16 +294,16 @@ public final class RecordImport {
             this.effects = new ArrayList<>(Collections.nCopies(count, Effect.EQUAL));
             this.callback = callback;
             // Before the floor is read, as for a client's write.
-            this.inFlight = node.store().ballots().beginWrite();
+            this.inFlight = parts.store().ballots().beginWrite();
             // Counts as a pull: no tombstone may be purged while older versions are in flight.
-            node.store().pulls().begin();
-            this.asPage = node.store().pulls().pages().enter();
+            parts.store().pulls().begin();
+            this.asPage = parts.store().pulls().pages().enter();
         }
 
         void write(final int index, final PeerEntry record) {
             left.incrementAndGet();
             try {
-                node.store().put(record, sinkOf(index));
+                parts.store().put(record, sinkOf(index));
             } catch (final OutOfMemoryError e) {
                 fail(OUT_OF_MEMORY);
                 ended();
@@ -351,7 +335,7 @@ public final class RecordImport {
 
         void ended() {
             if (left.decrementAndGet() == 0) {
-                node.store().pulls().end();
+                parts.store().pulls().end();
                 inFlight.leave();
                 asPage.leave();
                 callback.accept(failure.get(), effects);
