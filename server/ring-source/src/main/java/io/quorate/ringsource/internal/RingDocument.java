@@ -104,7 +104,8 @@ public final class RingDocument {
             }
             checkFields(in, FIELDS);
             final List<NodeDescriptor> members = nodesOf(field(in, "members"));
-            final List<NodeDescriptor> former = in.has("formerMembers") ? nodesOf(field(in, "formerMembers")) : List.of();
+            final List<NodeDescriptor> former =
+                    in.has("formerMembers") ? nodesOf(field(in, "formerMembers")) : List.of();
             final RingFingerprint settings = new RingFingerprint(
                     field(in, "hash").getAsString(),
                     in.has("hashKeyDigest")
@@ -122,7 +123,8 @@ public final class RingDocument {
                     members.stream().map(node -> new RingMember(node, true)).toList(),
                     former,
                     settings.withMembers(members, former).text(),
-                    read(in, "changed", TIME, value -> Instant.parse(value.getAsString()).toEpochMilli()),
+                    read(in, "changed", TIME, value -> Instant.parse(value.getAsString())
+                            .toEpochMilli()),
                     null);
         } catch (final JsonParseException
                 | IllegalStateException
@@ -182,7 +184,8 @@ public final class RingDocument {
         return read(in, name, WHOLE, value -> value.getAsBigDecimal().intValueExact());
     }
 
-    private static <T> T read(final JsonObject in, final String name, final String kind, final Function<JsonElement, T> reader) {
+    private static <T> T read(
+            final JsonObject in, final String name, final String kind, final Function<JsonElement, T> reader) {
         final JsonElement value = field(in, name);
         try {
             return reader.apply(value);

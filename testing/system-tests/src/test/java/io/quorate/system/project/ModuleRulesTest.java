@@ -123,7 +123,7 @@ class ModuleRulesTest {
     @ArchTest
     static final ArchRule THE_NODE_DOES_NOT_KNOW_ITS_SYNC = noClasses()
             .that()
-            .haveNameMatching("io\\.quorate\\.node\\.(?!StoreSync).*")
+            .haveNameMatching("io\\.quorate\\.node\\.(?!internal\\.StoreSync).*")
             .should()
             .dependOnClassesThat()
             .haveFullyQualifiedName("io.quorate.node.internal.StoreSync");
@@ -339,7 +339,6 @@ class ModuleRulesTest {
             "io.quorate.engine.internal.feed.Copies",
             "io.quorate.engine.internal.operation.RepairQueue",
             "io.quorate.engine.internal.ring.PendingRingRequests",
-            "io.quorate.node.DefaultFacts",
             "io.quorate.ring.RingState",
             "io.quorate.testkit.simulation.NewVersionPerRetry");
 
