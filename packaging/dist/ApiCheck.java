@@ -109,6 +109,11 @@ public final class ApiCheck {
 
     private void checkClass(final JApiClass type) {
         final String name = type.getFullyQualifiedName();
+        if (type.getNewClass().filter(ApiCheck::isVisible).isEmpty()) {
+            // One step in the changelog covers its members and its nested types.
+            report(name.replaceFirst("\\$.*", ""), "", type);
+            return;
+        }
         report(name, "", type);
         report(name, "", type.getSuperclass());
         type.getInterfaces().forEach(implemented -> report(name, "", implemented));
