@@ -97,6 +97,8 @@
     <shade.skip>false</shade.skip>
     <!-- For modules that others need, but whose API is not for users: repositories ask for Javadoc of every artifact. -->
     <internal.javadoc.skip>true</internal.javadoc.skip>
+    <!-- Those modules set this to none, or they would have no Javadoc. -->
+    <javadoc.excluded>*.internal,*.internal.*</javadoc.excluded>
     <!-- CONTRIBUTING.md says what the tags mean, and what runs them. -->
     <excludedGroups>slow,timed,loops,idle,exhaustive</excludedGroups>
     <test.timeout.seconds>1800</test.timeout.seconds>
@@ -781,7 +783,7 @@
             <detectLinks>false</detectLinks>
             <!-- Otherwise it starts another Maven for each module that has no Javadoc yet. -->
             <detectOfflineLinks>false</detectOfflineLinks>
-            <excludePackageNames>*.internal,*.internal.*</excludePackageNames>
+            <excludePackageNames>${javadoc.excluded}</excludePackageNames>
             <detectJavaApiLink>false</detectJavaApiLink>
             <sourcepath>${project.basedir}/src/main/java</sourcepath>
           </configuration>

@@ -17,7 +17,8 @@
 
   <properties>
     <module.name>io.quorate.monitor</module.name>
-    <maven.javadoc.skip>false</maven.javadoc.skip>
+    <maven.javadoc.skip>${internal.javadoc.skip}</maven.javadoc.skip>
+    <javadoc.excluded>none</javadoc.excluded>
   </properties>
 
   <dependencies>

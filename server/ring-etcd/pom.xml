@@ -18,6 +18,7 @@
   <properties>
     <module.name>io.quorate.ringsource.etcd</module.name>
     <maven.javadoc.skip>${internal.javadoc.skip}</maven.javadoc.skip>
+    <javadoc.excluded>none</javadoc.excluded>
   </properties>
 
   <dependencies>

@@ -17,7 +17,8 @@
 
   <properties>
     <module.name>io.quorate.rocksdb</module.name>
-    <maven.javadoc.skip>false</maven.javadoc.skip>
+    <maven.javadoc.skip>${internal.javadoc.skip}</maven.javadoc.skip>
+    <javadoc.excluded>none</javadoc.excluded>
     <!-- The native library of one operating system: all together take 80 MB. Profiles below choose others. -->
     <rocksdb.platform>linux64</rocksdb.platform>
   </properties>

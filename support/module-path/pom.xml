@@ -18,6 +18,7 @@
   <properties>
     <module.name>io.quorate.internal.modules</module.name>
     <maven.javadoc.skip>${internal.javadoc.skip}</maven.javadoc.skip>
+    <javadoc.excluded>none</javadoc.excluded>
     <!-- Checkstyle cannot parse a module descriptor. -->
     <checkstyle.excludes>**/module-info.java</checkstyle.excludes>
   </properties>

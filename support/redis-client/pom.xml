@@ -18,6 +18,7 @@
   <properties>
     <module.name>io.quorate.redis</module.name>
     <maven.javadoc.skip>${internal.javadoc.skip}</maven.javadoc.skip>
+    <javadoc.excluded>none</javadoc.excluded>
   </properties>
 
   <dependencies>

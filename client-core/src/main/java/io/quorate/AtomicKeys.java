@@ -99,7 +99,7 @@ public final class AtomicKeys {
      * Returns a view for values that the application can do without. Its {@code set}, {@code put}, {@code putIfAbsent} and
      * {@code replace} are refused once a replica has used 60% of its space, so that other data finds room. They then fail with an
      * {@link io.quorate.error.OverloadedException}, or with an {@link InDoubtException} that has one as its cause. A refusal does not remove the older
-     * value. Redis replicas, and nodes up to release 5, make no such difference.
+     * value. Redis replicas make no such difference.
      *
      * @return the view; this one stays as it is
      */

@@ -141,7 +141,7 @@ public interface ReplicaRequest {
 
     /**
      * The number of the replica's {@link io.quorate.ring.Roster}, as the replica has told it. A replica refuses any other number, because the
-     * sender may count on a store that has been lost.
+     * sender may count on a store that has been lost. A copy of a request must keep it.
      *
      * @return the number, 0 if the sender has none
      */

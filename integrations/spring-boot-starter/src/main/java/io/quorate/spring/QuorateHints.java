@@ -21,6 +21,6 @@ final class QuorateHints implements RuntimeHintsRegistrar {
                 .registerType(provider.type(), MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS));
         hints.resources()
                 .registerPattern("META-INF/services/" + TransportProvider.class.getName())
-                .registerPattern("io/quorate/transport/redis/*.lua");
+                .registerPattern("io/quorate/transport/redis/internal/*.lua");
     }
 }

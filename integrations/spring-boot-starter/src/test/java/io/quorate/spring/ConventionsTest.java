@@ -11,8 +11,8 @@ import io.quorate.QuorateClient;
 import io.quorate.internal.files.UserFile;
 import io.quorate.shedlock.QuorateLockProvider;
 import io.quorate.testkit.internal.Ports;
-import io.quorate.testkit.internal.server.TestAuthority;
-import io.quorate.testkit.internal.server.TestCertificate;
+import io.quorate.testkit.server.internal.TestAuthority;
+import io.quorate.testkit.server.internal.TestCertificate;
 import io.quorate.transport.direct.internal.url.DirectProvider;
 import io.quorate.transport.internal.packet.Preface;
 import io.quorate.url.internal.ClientUrl;
@@ -148,6 +148,8 @@ class ConventionsTest {
 
     @Test
     void shouldNameWhatIsFoundAtRunTimeWhenABuildAsksForHints() {
+        final String script = "io/quorate/transport/redis/internal/atomic.lua";
+        assertTrue(Files.exists(Path.of("../../transport-redis/src/main/resources", script)), "the scripts have moved");
         final RuntimeHints hints = new RuntimeHints();
         AotServices.factories().load(RuntimeHintsRegistrar.class).stream()
                 .filter(QuorateHints.class::isInstance)
@@ -159,9 +161,7 @@ class ConventionsTest {
                 .test(hints));
         assertTrue(
                 RuntimeHintsPredicates.reflection().onType(DirectProvider.class).test(hints));
-        assertTrue(RuntimeHintsPredicates.resource()
-                .forResource("io/quorate/transport/redis/atomic.lua")
-                .test(hints));
+        assertTrue(RuntimeHintsPredicates.resource().forResource(script).test(hints));
     }
 
     private ApplicationContextRunner withBundles(final SslBundles bundles, final int port) {

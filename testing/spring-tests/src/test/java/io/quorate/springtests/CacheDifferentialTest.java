@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.QuorateClient;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.internal.Ports;
-import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.server.internal.RedisServers;
 import java.io.IOException;
 import java.io.Serializable;
 import java.math.BigDecimal;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.internal.files.Identity;
 import io.quorate.internal.files.Pem;
 import io.quorate.internal.tls.TlsFiles;
-import io.quorate.testkit.internal.server.TestCertificate;
+import io.quorate.testkit.server.internal.TestCertificate;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.frame.RequestFrameWriter;
 import io.quorate.transport.internal.packet.Hello;

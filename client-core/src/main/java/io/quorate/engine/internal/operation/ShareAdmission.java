@@ -45,10 +45,10 @@ final class ShareAdmission {
                 if ((warnedFlags.getAndAccumulate(share.flag(), (all, one) -> all | one) & share.flag()) == 0) {
                     LOG.warn(
                             share == SpaceShare.CACHE
-                                    ? "{} cannot tell cache entries from other data, so a cache can fill it: use Quorate nodes of 0.6.0"
-                                            + " or later, or give caches a cluster of their own"
-                                    : "{} cannot tell rate limits from other data, so a flood of keys can fill it: use Quorate nodes of"
-                                            + " 0.7.0 or later, or give rate limits a cluster of their own",
+                                    ? "{} cannot tell cache entries from other data, so a cache can fill it: use Quorate nodes,"
+                                            + " or give caches a cluster of their own"
+                                    : "{} cannot tell rate limits from other data, so a flood of keys can fill it: use Quorate nodes,"
+                                            + " or give rate limits a cluster of their own",
                             node.name());
                 }
                 return flags & ~share.flag();

@@ -10,7 +10,7 @@ import io.quorate.comparison.internal.results.Results;
 import io.quorate.comparison.internal.rounds.Cell;
 import io.quorate.comparison.internal.rounds.Rounds;
 import io.quorate.testkit.contract.target.ServerProcess;
-import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.server.internal.RedisServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

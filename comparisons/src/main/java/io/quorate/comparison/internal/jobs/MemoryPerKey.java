@@ -5,7 +5,7 @@ import io.quorate.comparison.internal.peers.QuorateNodes;
 import io.quorate.comparison.internal.peers.RedisShards;
 import io.quorate.comparison.internal.results.Results;
 import io.quorate.testkit.internal.Jvm;
-import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.server.internal.RedisServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

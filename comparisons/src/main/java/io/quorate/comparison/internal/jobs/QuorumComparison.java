@@ -9,7 +9,7 @@ import io.quorate.comparison.internal.peers.QuorumServers;
 import io.quorate.comparison.internal.results.Results;
 import io.quorate.comparison.internal.rounds.Cell;
 import io.quorate.comparison.internal.rounds.Rounds;
-import io.quorate.testkit.internal.server.ServerGroup;
+import io.quorate.testkit.server.internal.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import io.quorate.bench.internal.TemporaryFolder;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.contract.target.ServerProcess;
-import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.server.internal.RedisServers;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.Transport;

@@ -3,7 +3,7 @@ package io.quorate.comparison.internal.peers;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.contract.target.TargetServer;
 import io.quorate.testkit.internal.Ports;
-import io.quorate.testkit.internal.server.ServerGroup;
+import io.quorate.testkit.server.internal.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.quorate.comparison.internal.peers;
 
-import io.quorate.testkit.internal.server.RedisCluster;
-import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.server.internal.RedisCluster;
+import io.quorate.testkit.server.internal.RedisServers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

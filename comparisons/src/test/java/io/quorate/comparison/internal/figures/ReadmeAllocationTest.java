@@ -24,7 +24,7 @@ final class ReadmeAllocationTest {
 
     private static int limitOf(final String method) throws IOException {
         final Matcher entry = Pattern.compile("InProcessQuorumBenchmark\\." + method + " \\{valueBytes=100}\": (\\d+)")
-                .matcher(Files.readString(Path.of("baseline", "alloc.json")));
+                .matcher(Files.readString(Path.of("..", "benchmarks", "baseline", "alloc.json")));
         assertTrue(entry.find(), method);
         return Integer.parseInt(entry.group(1));
     }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.comparison.internal.peers.QuorumServers;
 import io.quorate.comparison.internal.peers.RedisShards;
-import io.quorate.testkit.internal.server.RedisServers;
-import io.quorate.testkit.internal.server.ServerGroup;
+import io.quorate.testkit.server.internal.RedisServers;
+import io.quorate.testkit.server.internal.ServerGroup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.testkit.internal.CallEnd;
 import io.quorate.testkit.internal.Poll;
-import io.quorate.testkit.internal.server.TestAuthority;
-import io.quorate.testkit.internal.server.TestCertificate;
+import io.quorate.testkit.server.internal.TestAuthority;
+import io.quorate.testkit.server.internal.TestCertificate;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.grpc.internal.client.channel.AddressLookup;
 import java.nio.file.Path;

@@ -1,9 +1,7 @@
 package io.quorate.node.internal;
 
-import io.quorate.node.StorageNode;
-
 /**
- * Is told of each answer of a {@link StorageNode}, for metrics.
+ * Is told of each answer of a node, for metrics.
  *
  * <p><b>Threads.</b> Called concurrently, on the thread that answers. Must not block or throw.
  */
@@ -19,7 +17,7 @@ public interface AnswerListener {
      *
      * @param kind kind of request, one of the constants of {@link io.quorate.transport.ReplicaRequest}
      * @param fate {@link #ANSWERED}, or why the request failed
-     * @param ns time from the call of {@link StorageNode#handle} to the answer, in nanoseconds
+     * @param ns time from the call of node to the answer, in nanoseconds
      */
     void onAnswer(byte kind, int fate, long ns);
 }

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.internal.net.Hosts;
 import io.quorate.testkit.contract.target.ServerProcess;
-import io.quorate.testkit.internal.server.TestAuthority;
-import io.quorate.testkit.internal.server.TestCertificate;
+import io.quorate.testkit.server.internal.TestAuthority;
+import io.quorate.testkit.server.internal.TestCertificate;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;

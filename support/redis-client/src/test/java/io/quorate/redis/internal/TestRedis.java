@@ -3,7 +3,7 @@ package io.quorate.redis.internal;
 import io.netty.buffer.Unpooled;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.internal.Poll;
-import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.server.internal.RedisServers;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -556,6 +556,18 @@ final class PurgeScriptsTest {
     }
 
     @Test
+    void shouldPurgeNothingWhenAMemberKeepsAllTombstones() {
+        start(3);
+        NodeParts.of(node(2).node).setAtomicHorizonMs(NodeConfig.KEEP_TOMBSTONES);
+        letDie(0, 1, 2);
+
+        awaitPurge();
+
+        assertEquals(ReplicaReply.TOMBSTONE, stateOf(0));
+        assertEquals(0, StoreOrigin.of(node(0).facts).atomicPurgedUpTo());
+    }
+
+    @Test
     void shouldPurgeNothingWhenMembersAreChanging() {
         start(4);
         letDie(0, 1, 2);

@@ -12,7 +12,7 @@ import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
 import io.quorate.system.load.PluginRun;
 import io.quorate.testkit.contract.target.ServerProcess;
-import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.server.internal.RedisServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

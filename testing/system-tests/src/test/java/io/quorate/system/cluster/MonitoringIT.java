@@ -13,7 +13,7 @@ import io.quorate.system.NodeProcesses;
 import io.quorate.system.Project;
 import io.quorate.testkit.internal.Jvm;
 import io.quorate.testkit.internal.Ports;
-import io.quorate.testkit.internal.server.Installed;
+import io.quorate.testkit.server.internal.Installed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;

@@ -13,7 +13,7 @@ import io.quorate.redis.internal.TestRedis;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.internal.Poll;
-import io.quorate.testkit.internal.server.Installed;
+import io.quorate.testkit.server.internal.Installed;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

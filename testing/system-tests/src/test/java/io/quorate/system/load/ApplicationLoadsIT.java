@@ -9,7 +9,7 @@ import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.load.internal.Json;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.contract.target.ServerProcess;
-import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.server.internal.RedisServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.cli.Cli;
 import io.quorate.load.internal.Json;
 import io.quorate.testkit.contract.target.ServerProcess;
-import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.server.internal.RedisServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.cli.Program;
 import io.quorate.system.Project;
-import io.quorate.testkit.internal.server.Installed;
+import io.quorate.testkit.server.internal.Installed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -88,6 +88,33 @@ class UpgradeIT {
 
     @Test
     @Tag("full")
+    void shouldRebuildANodeOfEitherReleaseWhenItsPeersRunTheOther() throws Exception {
+        try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
+            cluster.succeed(released, "cluster init " + RING + " --members=" + cluster.target());
+            for (int number = 0; number < NodeProcesses.COUNT; number++) {
+                cluster.launch(number, released, RING, COLD, "--data=data-" + number);
+            }
+            cluster.awaitVotes();
+            final String url = "quorate://" + cluster.target() + "?timeout=60s&dial-timeout=60s";
+            try (QuorateClient client = QuorateClient.connect(url)) {
+                client.put("plain", "kept");
+                client.atomic().increment("counter", 7);
+                // In the end, no store that took these writes is left.
+                for (final Path jar : List.of(today, released)) {
+                    for (int number = 0; number < NodeProcesses.COUNT; number++) {
+                        cluster.stop(number);
+                        cluster.launch(number, jar, RING, COLD, "--data=empty-" + jar.equals(today) + number)
+                                .awaitErr(VOTES);
+                    }
+                    assertEquals("kept", client.get("plain").value());
+                    assertEquals(7, client.atomic().get("counter").number());
+                }
+            }
+        }
+    }
+
+    @Test
+    @Tag("full")
     void shouldExcludeEachOtherWhenClientsOfTheLastReleaseCompeteOnRedis() throws Exception {
 
         try (TestRedis one = TestRedis.start(DURABLE);

@@ -13,6 +13,7 @@ import io.quorate.AtomicKeys;
 import io.quorate.QuorateClient;
 import io.quorate.error.UnsupportedException;
 import io.quorate.ring.RingConfig;
+import io.quorate.ring.internal.AtomicNames;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.CallEnd;
 import io.quorate.testkit.internal.Poll;
@@ -27,10 +28,12 @@ import io.quorate.transport.redis.RedisTransport;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.Version;
 import io.quorate.version.internal.HybridLogicalClock;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -175,6 +178,19 @@ class RedisAtomicKeysTest {
             assertEquals("atomic keys: on", turnOn().get(3));
             assertEquals(1, client.atomic().increment("counter", 1).value().number());
         }
+    }
+
+    @Test
+    void shouldLeaveThemOffWhenAPlainKeyHasAReservedName() throws Exception {
+        found(3);
+        final byte[] name = AtomicNames.stateOf(KEY);
+        link(A).ask(accept(KEY, ballot(1), AtomicStates.NEVER));
+        cluster.dropFactsAndMarks(A, B, C);
+
+        assertSays(
+                HexFormat.of().formatHex(name),
+                assertThrows(IOException.class, this::turnOn).getMessage());
+        assertSays("atomic keys: off", cluster.configure(null, null).toString());
     }
 
     @Test

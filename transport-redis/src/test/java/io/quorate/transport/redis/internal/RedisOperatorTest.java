@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.testkit.internal.SeededRandom;
-import io.quorate.testkit.internal.server.RedisServers;
+import io.quorate.testkit.server.internal.RedisServers;
 import io.quorate.transport.redis.RedisTransportOptions;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.target.Target;
 import io.quorate.target.TargetException;
 import io.quorate.testkit.contract.target.ServerProcess;
-import io.quorate.testkit.internal.server.TargetConfigs;
+import io.quorate.testkit.server.internal.TargetConfigs;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
-import io.quorate.testkit.internal.server.TargetConfigs;
+import io.quorate.testkit.server.internal.TargetConfigs;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.quorate.serving.internal.access;
 
 import io.quorate.node.NodeRequest;
-import io.quorate.testkit.internal.server.TestAuthority;
+import io.quorate.testkit.server.internal.TestAuthority;
 import io.quorate.transport.grpc.internal.wire.Bearer;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.frame.RequestFrameWriter;

@@ -68,7 +68,7 @@ public final class ScanService implements AutoCloseable {
         };
     }
 
-    /** The node must learn nothing from a member that is too old, and must not be fenced by it. */
+    /** The node must learn nothing from a member that is too old, and must not be fenced by it. Only members of its ring can be asked. */
     private void admit(
             final ScanRequest request, final Object connection, final StreamObserver<ScanResponse> observer) {
         final PeerProtocol sync = NodeParts.of(node).sync();

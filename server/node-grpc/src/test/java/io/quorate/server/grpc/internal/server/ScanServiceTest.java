@@ -1,6 +1,7 @@
 package io.quorate.server.grpc.internal.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,7 +10,9 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.quorate.node.StorageEngine;
+import io.quorate.proto.v1.DescribeRequest;
 import io.quorate.proto.v1.ReplicaGrpc;
+import io.quorate.proto.v1.RestoreGrpc;
 import io.quorate.proto.v1.ScanRequest;
 import io.quorate.testkit.ForwardingEngine;
 import io.quorate.transport.grpc.TestNode;
@@ -46,6 +49,28 @@ class ScanServiceTest {
                     assertTrue(failure.getMessage().contains(fault.getMessage()), failure::toString);
                 }
                 assertEquals(0, stub.scan(ScanRequest.getDefaultInstance()).getEntriesCount());
+            } finally {
+                channel.shutdownNow();
+                assertTrue(channel.awaitTermination(10, TimeUnit.SECONDS));
+            }
+        }
+    }
+
+    @Test
+    void shouldAdviseAnUpgradeWhenARestoreDoesNotCheckAtomicKeys() throws InterruptedException {
+        try (TestNode node = new TestNode(options -> options, memory -> memory)) {
+            final ManagedChannel channel = NettyChannelBuilder.forTarget("dns:///" + node.address())
+                    .usePlaintext()
+                    .build();
+            try {
+                final RestoreGrpc.RestoreBlockingStub stub =
+                        RestoreGrpc.newBlockingStub(channel).withDeadlineAfter(Duration.ofSeconds(20));
+                final StatusRuntimeException refusal = assertThrows(
+                        StatusRuntimeException.class, () -> stub.describe(DescribeRequest.getDefaultInstance()));
+
+                assertTrue(refusal.getMessage().contains("upgrade the command"), refusal::toString);
+                assertNotNull(stub.describe(
+                        DescribeRequest.newBuilder().setChecksAtomicKeys(true).build()));
             } finally {
                 channel.shutdownNow();
                 assertTrue(channel.awaitTermination(10, TimeUnit.SECONDS));

@@ -1,7 +1,6 @@
 package io.quorate.transport.grpc.internal.client.channel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.Status;
 import org.junit.jupiter.api.Test;
@@ -17,10 +16,9 @@ class CausesTest {
     }
 
     @Test
-    void shouldNameTheJarsWhenAClassCannotBeLinked() {
+    void shouldNameTheCauseWhenAClassCannotBeLinked() {
         final String text = Causes.ofThrown(new ExceptionInInitializerError(new IllegalStateException("too old")));
 
-        assertTrue(text.contains("too old") && text.contains("grpc-netty-shaded-1."), text);
-        assertTrue(text.contains("gRPC 1.68 or newer"), text);
+        assertEquals("ExceptionInInitializerError: IllegalStateException: too old", text);
     }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import io.quorate.testkit.internal.server.TestAuthority;
-import io.quorate.testkit.internal.server.TestCertificate;
+import io.quorate.testkit.server.internal.TestAuthority;
+import io.quorate.testkit.server.internal.TestCertificate;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransport;

@@ -1,4 +1,4 @@
-package io.quorate.testkit.internal.server;
+package io.quorate.testkit.server.internal;
 
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.contract.target.TargetServer;

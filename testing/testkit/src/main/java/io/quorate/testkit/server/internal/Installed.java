@@ -1,4 +1,4 @@
-package io.quorate.testkit.internal.server;
+package io.quorate.testkit.server.internal;
 
 import java.io.File;
 import java.nio.file.Files;
