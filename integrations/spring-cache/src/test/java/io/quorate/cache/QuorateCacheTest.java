@@ -13,7 +13,7 @@ import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.node.MemoryEngine;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.SplitReads;
@@ -288,7 +288,7 @@ class QuorateCacheTest {
 
     @Test
     void shouldStopAtItsShareWhenEveryWriteIsAFullRound() {
-        cluster.nodes().forEach(node -> NodeParts.of(node.storage()).refuseShortSets());
+        cluster.nodes().forEach(node -> Nodes.partsOf(node.storage()).refuseShortSets());
         final AtomicKeys keys = client.atomic().asCache();
         final String value = "x".repeat(10_000);
         for (final IntConsumer write : List.<IntConsumer>of(

@@ -6,7 +6,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.internal.HostPort;
@@ -259,14 +259,14 @@ record NodeSettings(
     /** Atomic keys would grow with every lease and session, so they are purged even where plain tombstones stay. */
     void limitAtomicRecords(final StorageNode node) {
         if (sync.equals(SyncMode.ALWAYS) && (tombstoneGrace == null || !tombstoneGrace.isZero())) {
-            NodeParts.of(node).setAtomicHorizonMs(ATOMIC_HORIZON.toMillis());
+            Nodes.partsOf(node).setAtomicHorizonMs(ATOMIC_HORIZON.toMillis());
         }
         // Members of 0.9.0 purge by this grace, and rely on the others to have it.
         if (ring == null
                 && tombstoneGrace == null
                 && sync.equals(SyncMode.ALWAYS)
                 && syncOptions.repairEveryNs() != SyncOptions.NEVER) {
-            NodeParts.of(node).purgeAtomicKeysAfter(DEFAULT_GRACE.toMillis());
+            Nodes.partsOf(node).purgeAtomicKeysAfter(DEFAULT_GRACE.toMillis());
         }
     }
 

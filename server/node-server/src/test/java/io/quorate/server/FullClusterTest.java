@@ -11,7 +11,7 @@ import io.quorate.Lease;
 import io.quorate.QuorateClient;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.Ports;
 import java.time.Duration;
@@ -85,7 +85,7 @@ class FullClusterTest {
     void shouldServeGetsDeletesAndLeasesWhenTheirPromisesArePurged() throws Exception {
         final AtomicKeys atomic = client.atomic();
         final AtomicKeys lock = atomic.withTtl(Duration.ofHours(1));
-        nodes.forEach(node -> NodeParts.of(node.node()).setAtomicHorizonMs(500));
+        nodes.forEach(node -> Nodes.partsOf(node.node()).setAtomicHorizonMs(500));
         lock.put("renewed", "holder");
         atomic.put("deleted", "1");
         lock.put("grown", "1");
@@ -93,7 +93,7 @@ class FullClusterTest {
                 atomic.acquire("released", Duration.ofHours(1), LONG).orElseThrow();
         Poll.until("only the states are left", () -> nodes.stream()
                 .allMatch(node -> node.node().entryCount() == 4));
-        nodes.forEach(node -> NodeParts.of(node.node()).setAtomicHorizonMs(LONG.toMillis()));
+        nodes.forEach(node -> Nodes.partsOf(node.node()).setAtomicHorizonMs(LONG.toMillis()));
         fill();
 
         final QuorateException refusal = assertThrows(QuorateException.class, () -> atomic.put("grown", LARGE));

@@ -19,7 +19,7 @@ import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.RepairScope;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeStartException.Step;
@@ -148,7 +148,7 @@ class NodeServerTest {
                 .start()) {
             keeping.awaitReady(LONG);
             final long old = HybridLogicalClock.of(
-                    NodeParts.of(keeping.node()).wallMs() - Duration.ofDays(11).toMillis(), 0);
+                    Nodes.partsOf(keeping.node()).wallMs() - Duration.ofDays(11).toMillis(), 0);
             keeping.node()
                     .handle(
                             new NodeRequest()
@@ -170,7 +170,7 @@ class NodeServerTest {
                 start(NodeServer.builder().listen(address).placement(ONE_COPY).data(temp));
         node.awaitReady(LONG);
 
-        NodeParts.of(node.node()).repair(RepairScope.DEFAULT);
+        Nodes.partsOf(node.node()).repair(RepairScope.DEFAULT);
 
         awaitRecords(node, 0);
     }

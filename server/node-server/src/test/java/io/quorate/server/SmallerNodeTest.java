@@ -13,7 +13,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.node.NodeReply;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.message.RepairScope;
 import io.quorate.ring.RepairAge;
@@ -100,12 +100,12 @@ class SmallerNodeTest {
     }
 
     private void compare() {
-        final long before = NodeParts.of(small).repair(RepairScope.DEFAULT).endedCount();
+        final long before = Nodes.partsOf(small).repair(RepairScope.DEFAULT).endedCount();
         Poll.until(
                 "the comparison has ended",
-                () -> NodeParts.of(small).repair(null).endedCount() > before
+                () -> Nodes.partsOf(small).repair(null).endedCount() > before
                         && small.repairAge().ageMs() != RepairAge.UNKNOWN);
-        assertEquals(List.of(), NodeParts.of(small).repair(null).skipped());
+        assertEquals(List.of(), Nodes.partsOf(small).repair(null).skipped());
         assertFalse(small.repairAge().isBehind());
     }
 
@@ -148,7 +148,7 @@ class SmallerNodeTest {
         fillCache();
         setOnLargeNodes("cache/replaced", "new");
         setOnLargeNodes("cache/grown", ENTRY);
-        NodeParts.of(small).forget(stateOn(small, "session"), IGNORING);
+        Nodes.partsOf(small).forget(stateOn(small, "session"), IGNORING);
         assertNull(stateOn(small, "session"));
 
         compare();

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
@@ -74,11 +74,11 @@ class StoredMembersTest {
                     null,
                     null,
                     0);
-            NodeParts.of(node.node()).answer(StoreMessages.of(StoreMessages.of(call.withWriteMark(7))));
+            Nodes.partsOf(node.node()).answer(StoreMessages.of(StoreMessages.of(call.withWriteMark(7))));
 
             final PeerAnswer answer = StoreMessages.of(
                     call,
-                    StoreMessages.of(call, NodeParts.of(node.node()).answer(call))
+                    StoreMessages.of(call, Nodes.partsOf(node.node()).answer(call))
                             .build());
             assertEquals(7, answer.rememberedMark());
             assertEquals(names, ((PeerResult.Known) answer.result()).members());

@@ -68,12 +68,11 @@ public final class StorageNode implements AutoCloseable {
     private final KeyQueues queues;
     private final ChangeFeeds feeds;
     private final RestoreMark restoreMark;
+    /** {@code Nodes} reads this field by its name. */
     private final NodeParts parts;
+
     private volatile boolean servesLimiters;
 
-    static {
-        NodeParts.provide(node -> node.parts);
-    }
     /**
      * Creates a node that is ready to serve.
      *

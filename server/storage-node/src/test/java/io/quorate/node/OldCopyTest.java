@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.RecordImport;
 import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.message.PeerEntry;
@@ -72,7 +72,7 @@ class OldCopyTest extends SyncedNodes {
         }
         rollBack.run();
         final List<Integer> keysAtVote = new ArrayList<>();
-        NodeParts.of(node(2)).onStanding(standing -> {
+        Nodes.partsOf(node(2)).onStanding(standing -> {
             if (standing == Standing.VOTES) {
                 keysAtVote.add(keyCount(2));
             }

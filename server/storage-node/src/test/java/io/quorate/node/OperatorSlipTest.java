@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.internal.MemberChange;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.message.PeerEntry;
@@ -258,7 +258,7 @@ class OperatorSlipTest extends SyncedNodes {
         final RingState right = node(0).ringState();
         final RingState wrong = withOtherWeight(right);
         final IllegalArgumentException refusal = assertThrows(
-                IllegalArgumentException.class, () -> NodeParts.of(node(0)).followRing(wrong.reportedBy("a:1")));
+                IllegalArgumentException.class, () -> Nodes.partsOf(node(0)).followRing(wrong.reportedBy("a:1")));
         assertTrue(refusal.getMessage()
                 .endsWith("above 3, the same settings as before, and these members: a:1, b:1, c:1"));
         final NodeRequest read = Caller.reading("key-1").roster(roster(0).number());
@@ -270,7 +270,7 @@ class OperatorSlipTest extends SyncedNodes {
         assertEquals(Standing.ASKING, node(1).standing());
         assertAdvice("these members: a:1, b:1, c:1");
 
-        IntStream.range(0, 3).forEach(number -> NodeParts.of(node(number))
+        IntStream.range(0, 3).forEach(number -> Nodes.partsOf(node(number))
                 .followRing(raised(right, 4).reportedBy(members.get(number).name())));
         settle();
         assertAllVoteWithAllKeys();

@@ -2,7 +2,7 @@ package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.message.PeerCall;
@@ -31,9 +31,9 @@ class RepairUnderOverloadTest {
             machine.runUntil(0);
 
             int second = 0;
-            while (NodeParts.of(node).repair(null).endedCount() == 0 && second < 1_000) {
+            while (Nodes.partsOf(node).repair(null).endedCount() == 0 && second < 1_000) {
                 if (second < overloadS) {
-                    NodeParts.of(node).noteOverload();
+                    Nodes.partsOf(node).noteOverload();
                 }
                 machine.runUntil(TimeUnit.SECONDS.toNanos(++second));
             }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.internal.AnswerListener;
 import io.quorate.node.internal.MemoryFacts;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingFingerprint;
@@ -553,7 +553,7 @@ class StorageNodeTest {
         final LateEngine late = new LateEngine(false);
         final StorageNode slow = new StorageNode(CONFIG, late, env);
         final List<String> heard = new ArrayList<>();
-        NodeParts.of(slow).listen((kind, fate, ns) -> heard.add(kind + " " + fate + " " + ns));
+        Nodes.partsOf(slow).listen((kind, fate, ns) -> heard.add(kind + " " + fate + " " + ns));
         final NodeReply reply = new NodeReply();
         final Caller sink = new Caller(slow);
         env.setNowNs(1_000);
@@ -563,7 +563,7 @@ class StorageNodeTest {
         assertEquals(List.of(), heard);
         reply.complete();
         sink.call(new NodeRequest().begin((byte) 99));
-        NodeParts.of(slow).listen(null);
+        Nodes.partsOf(slow).listen(null);
         sink.call(new NodeRequest().begin((byte) 99));
 
         assertEquals(

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.internal.MemberChange;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.RecordImport;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.message.PeerCall;
@@ -446,12 +446,12 @@ class StoreSyncTest extends SyncedNodes {
     }
 
     private RepairState repair(final RepairScope scope) {
-        final long before = NodeParts.of(node(0)).repair(scope).endedCount();
-        for (int second = 0; second < 50 && NodeParts.of(node(0)).repair(null).endedCount() == before; second++) {
+        final long before = Nodes.partsOf(node(0)).repair(scope).endedCount();
+        for (int second = 0; second < 50 && Nodes.partsOf(node(0)).repair(null).endedCount() == before; second++) {
             run(SECOND_NS);
         }
-        assertEquals(before + 1, NodeParts.of(node(0)).repair(null).endedCount());
-        return NodeParts.of(node(0)).repair(null);
+        assertEquals(before + 1, Nodes.partsOf(node(0)).repair(null).endedCount());
+        return Nodes.partsOf(node(0)).repair(null);
     }
 
     @Test
@@ -555,7 +555,7 @@ class StoreSyncTest extends SyncedNodes {
         run(SECOND_NS);
         if (!purgesPlainKeys) {
             IntStream.range(0, count)
-                    .forEach(number -> NodeParts.of(node(number)).purgeAtomicKeysAfter(graceMs));
+                    .forEach(number -> Nodes.partsOf(node(number)).purgeAtomicKeysAfter(graceMs));
         }
         final byte[] expired = {AtomicStates.FORMAT, 0, 0, 0, 0, 0, 0, 0, 1};
         codeOf(
@@ -587,7 +587,7 @@ class StoreSyncTest extends SyncedNodes {
         final long graceMs = 3_600_000;
         startAll();
         run(SECOND_NS);
-        IntStream.range(0, 3).forEach(number -> NodeParts.of(node(number)).purgeAtomicKeysAfter(graceMs));
+        IntStream.range(0, 3).forEach(number -> Nodes.partsOf(node(number)).purgeAtomicKeysAfter(graceMs));
         codeOf(
                 0,
                 new NodeRequest()

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.internal.HistoryRecord;
 import io.quorate.node.internal.HistorySource;
 import io.quorate.node.internal.MemberChange;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.history.StoreHistory;
@@ -312,7 +312,7 @@ abstract class SyncedNodes {
 
                         final PeerAnswer answer;
                         try {
-                            answer = NodeParts.of(other).answer(call);
+                            answer = Nodes.partsOf(other).answer(call);
                         } catch (final UncheckedIOException | IllegalStateException e) {
                             break;
                         }

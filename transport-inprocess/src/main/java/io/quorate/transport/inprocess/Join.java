@@ -3,7 +3,7 @@ package io.quorate.transport.inprocess;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.ring.Standing;
 import io.quorate.time.Env;
@@ -76,7 +76,7 @@ final class Join {
      */
     boolean run(final Runnable onVote) {
         final AtomicBoolean hasVoted = new AtomicBoolean();
-        NodeParts.of(joiner).onStanding(standing -> {
+        Nodes.partsOf(joiner).onStanding(standing -> {
             if (standing == Standing.VOTES && !hasVoted.getAndSet(true)) {
                 onVote.run();
                 // At once: next it would tell clients a history ID, which the next join would contradict.

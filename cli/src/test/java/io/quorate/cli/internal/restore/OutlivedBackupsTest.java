@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cli.Cli;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.ring.RingConfig;
@@ -61,10 +61,10 @@ class OutlivedBackupsTest {
 
     /** As the call of a peer would, which carries the cluster's history. */
     private static void tellOfPurge(final NodeServer node, final long timestamp) {
-        final ClusterHistory known = Objects.requireNonNull(NodeParts.of(node.node())
+        final ClusterHistory known = Objects.requireNonNull(Nodes.partsOf(node.node())
                 .answer(handshake(ClusterHistory.UNKNOWN))
                 .history());
-        NodeParts.of(node.node()).answer(handshake(known.withPurge(timestamp)));
+        Nodes.partsOf(node.node()).answer(handshake(known.withPurge(timestamp)));
     }
 
     private static PeerCall handshake(final ClusterHistory history) {

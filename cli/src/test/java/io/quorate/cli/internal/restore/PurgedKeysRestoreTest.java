@@ -10,7 +10,7 @@ import io.quorate.AtomicKeys;
 import io.quorate.QuorateClient;
 import io.quorate.cli.Cli;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
@@ -49,7 +49,7 @@ class PurgedKeysRestoreTest {
     @BeforeEach
     void startOldCluster() throws Exception {
         old = start("old", 3);
-        old.forEach(node -> NodeParts.of(node.node()).setAtomicHorizonMs(1_000));
+        old.forEach(node -> Nodes.partsOf(node.node()).setAtomicHorizonMs(1_000));
         keys = keysOf(old.get(0));
         for (final String key : List.of("early", "late", "kept")) {
             keys.put(key, "valid");

@@ -10,7 +10,7 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeMeter;
 import io.quorate.node.StorageNode;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.ring.Standing;
@@ -218,7 +218,7 @@ public final class GrpcNodeServer implements AutoCloseable {
             throw new IOException("cannot listen on " + options.listen() + ": " + cause.getMessage(), e);
         }
         loops.trimRegularly();
-        loops.watchLoad(NodeParts.of(node)::noteOverload);
+        loops.watchLoad(Nodes.partsOf(node)::noteOverload);
         final GrpcNodeServer started = new GrpcNodeServer(
                 node,
                 server,
@@ -344,7 +344,7 @@ public final class GrpcNodeServer implements AutoCloseable {
         health.setStatus(KVStoreGrpc.SERVICE_NAME, ServingStatus.SERVING);
         health.setStatus(ReplicaGrpc.SERVICE_NAME, ServingStatus.SERVING);
         health.setStatus(StreamMethod.SERVICE, ServingStatus.SERVING);
-        NodeParts.of(node)
+        Nodes.partsOf(node)
                 .onStanding(standing -> health.setStatus(
                         VOTE, standing == Standing.VOTES ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
         if (credentials != null) {

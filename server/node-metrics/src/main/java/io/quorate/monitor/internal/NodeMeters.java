@@ -14,7 +14,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.quorate.node.NodeMeter;
 import io.quorate.node.StorageNode;
 import io.quorate.node.internal.AnswerListener;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -69,7 +69,7 @@ final class NodeMeters implements MeterBinder, AutoCloseable {
                 .strongReference(true)
                 .register(registry);
         meters.forEach(meter -> register(meter, registry));
-        NodeParts.of(node).listen(new Requests(registry));
+        Nodes.partsOf(node).listen(new Requests(registry));
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
@@ -96,7 +96,7 @@ final class NodeMeters implements MeterBinder, AutoCloseable {
 
     @Override
     public void close() {
-        NodeParts.of(node).listen(null);
+        Nodes.partsOf(node).listen(null);
         collections.close();
     }
 

@@ -5,7 +5,7 @@ import io.quorate.node.StorageNode;
 import io.quorate.node.internal.HistoryRecord;
 import io.quorate.node.internal.HistorySource;
 import io.quorate.node.internal.MemberChange;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;
@@ -229,7 +229,7 @@ public final class RingFollower implements HistorySource, AutoCloseable {
             }
             if (!served.withRoster(null).withCluster(null).equals(next)) {
                 checkSettings(ring, node.config());
-                NodeParts.of(node).followRing(next);
+                Nodes.partsOf(node).followRing(next);
                 LOG.info(
                         "{} serves the ring of epoch {}, with {}{}",
                         next.selfName(),

@@ -59,29 +59,29 @@ public record ClockResetStep(Kind kind, long number, long nowMs, List<PeerEntry>
             final Consumer<RecordImport.@Nullable Refusal> callback) {
         final RecordImport.Refusal ofRing = new RecordImport(node).check(epoch, fingerprint);
         final RecordImport.Refusal refusal =
-                ofRing == null ? checkTime(NodeParts.of(node).wallMs()) : ofRing;
+                ofRing == null ? checkTime(Nodes.partsOf(node).wallMs()) : ofRing;
         if (refusal != null) {
             callback.accept(refusal);
         } else if (kind == Kind.JOIN || kind == Kind.COMMIT) {
-            callback.accept(changeHistory(NodeParts.of(node).history()));
+            callback.accept(changeHistory(Nodes.partsOf(node).history()));
         } else if (kind == Kind.REDATE
                 && (node.ringState().nodes().size() == 1
                         || node.config().placement().replicationFactor() == 1)) {
             // No other replica has the record meanwhile, so it must change in one write.
-            StoreTally.run(redated(), NodeParts.of(node).store()::redate, tally -> {
+            StoreTally.run(redated(), Nodes.partsOf(node).store()::redate, tally -> {
                 if (tally.refusedCount() == 0) {
-                    changeRecords(NodeParts.of(node).store(), callback);
+                    changeRecords(Nodes.partsOf(node).store(), callback);
                 } else {
                     callback.accept(REFUSED);
                 }
             });
         } else {
             // A page in flight may hold an older version from the future, which must still meet the newest.
-            NodeParts.of(node)
+            Nodes.partsOf(node)
                     .store()
                     .pulls()
                     .pages()
-                    .afterCurrent(() -> changeRecords(NodeParts.of(node).store(), callback));
+                    .afterCurrent(() -> changeRecords(Nodes.partsOf(node).store(), callback));
         }
     }
 

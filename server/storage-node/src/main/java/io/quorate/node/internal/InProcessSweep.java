@@ -42,7 +42,7 @@ public final class InProcessSweep {
      * @param node a node that is about to start
      */
     public void admit(final StorageNode node) {
-        NodeParts.of(node).store().ballots().set(floor);
+        Nodes.partsOf(node).store().ballots().set(floor);
     }
 
     /**
@@ -64,10 +64,10 @@ public final class InProcessSweep {
         // A node may have been starting while the floor rose.
         final boolean mayPurge = areAll
                 && nodes.stream()
-                        .allMatch(node -> NodeParts.of(node).store().ballots().get() == floor);
+                        .allMatch(node -> Nodes.partsOf(node).store().ballots().get() == floor);
         final StorageNode node = nodes.get(position);
-        final PageReader.Page page = NodeParts.of(node).store().mayHaveAtomicKeys()
-                ? new PageReader(NodeParts.of(node).store())
+        final PageReader.Page page = Nodes.partsOf(node).store().mayHaveAtomicKeys()
+                ? new PageReader(Nodes.partsOf(node).store())
                         .readSome(
                                 new Range(from, Range.ALL.end()),
                                 PAGE_KEYS,
@@ -79,11 +79,11 @@ public final class InProcessSweep {
         for (final PeerEntry entry : page.entries()) {
             if (!entry.tombstone()) {
                 expire(node, entry);
-            } else if (NodeParts.of(node).wallMs() - HybridLogicalClock.wallMsOf(entry.timestamp()) > GRACE_MS
+            } else if (Nodes.partsOf(node).wallMs() - HybridLogicalClock.wallMsOf(entry.timestamp()) > GRACE_MS
                     && isDead(entry, nodes)) {
                 nextFloor = Math.max(nextFloor, entry.timestamp());
                 if (mayPurge && entry.timestamp() <= floor && !hasYoungPromise(entry, nodes)) {
-                    NodeParts.of(node).store().dropAll(List.of(entry), tally -> {});
+                    Nodes.partsOf(node).store().dropAll(List.of(entry), tally -> {});
                 }
             }
         }
@@ -91,7 +91,7 @@ public final class InProcessSweep {
     }
 
     private static void expire(final StorageNode node, final PeerEntry state) {
-        if (AtomicStates.expiresAtMs(state.value()) <= NodeParts.of(node).wallMs()) {
+        if (AtomicStates.expiresAtMs(state.value()) <= Nodes.partsOf(node).wallMs()) {
             final Version after = AtomicStates.afterExpiry(new Version(state.timestamp(), state.writerId()));
             put(node, new PeerEntry(state.key(), true, after.timestamp(), after.writerId(), new byte[0]));
         }
@@ -103,7 +103,7 @@ public final class InProcessSweep {
                 new PeerEntry(AtomicNames.stateOf(AtomicNames.keyOf(entry.key())), true, 0, 0, entry.value());
         for (final StorageNode node : nodes) {
             final List<PeerEntry> held = new ArrayList<>(1);
-            NodeParts.of(node).store().lookUp(List.of(state), held);
+            Nodes.partsOf(node).store().lookUp(List.of(state), held);
             if (!held.isEmpty() && !held.get(0).tombstone()) {
                 if (AtomicNames.isState(entry.key())) {
                     put(node, entry);
@@ -117,12 +117,12 @@ public final class InProcessSweep {
     /** Such a round may have read the old value at a node that was behind, and must still meet the tombstone. */
     private boolean hasYoungPromise(final PeerEntry entry, final List<StorageNode> nodes) {
         final List<PeerEntry> promises = new ArrayList<>();
-        nodes.forEach(node -> new PurgeSteps(NodeParts.of(node).store()).addYoungPromise(entry, floor, promises));
+        nodes.forEach(node -> new PurgeSteps(Nodes.partsOf(node).store()).addYoungPromise(entry, floor, promises));
         return !promises.isEmpty();
     }
 
     /** Does not wait: the next pass repeats a write that has failed. */
     private static void put(final StorageNode node, final PeerEntry entry) {
-        StoreTally.run(List.of(entry), NodeParts.of(node).store()::put, tally -> {});
+        StoreTally.run(List.of(entry), Nodes.partsOf(node).store()::put, tally -> {});
     }
 }

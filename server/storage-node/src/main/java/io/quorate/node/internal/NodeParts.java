@@ -1,7 +1,6 @@
 package io.quorate.node.internal;
 
 import io.quorate.node.ReplySink;
-import io.quorate.node.StorageNode;
 import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.message.PeerAnswer;
@@ -13,20 +12,15 @@ import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What only Quorate's own modules may do with a {@link StorageNode}, and no public method may expose.
+ * What only Quorate's own modules may do with a storage node, and no public method may expose. {@code Nodes.partsOf} gives it.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class NodeParts {
-    private static final AtomicReference<@Nullable Function<StorageNode, NodeParts>> ACCESS = new AtomicReference<>();
-
     private final LocalStore store;
     private final NodeRing ring;
     private final RestoreMark restoreMark;
@@ -43,15 +37,6 @@ public final class NodeParts {
         this.store = store;
         this.ring = ring;
         this.restoreMark = restoreMark;
-    }
-
-    /** The node's class calls it when it is loaded. */
-    public static void provide(final Function<StorageNode, NodeParts> access) {
-        ACCESS.compareAndSet(null, access);
-    }
-
-    public static NodeParts of(final StorageNode node) {
-        return Objects.requireNonNull(ACCESS.get()).apply(node);
     }
 
     public LocalStore store() {

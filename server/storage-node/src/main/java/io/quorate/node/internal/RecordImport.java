@@ -77,7 +77,7 @@ public final class RecordImport {
      */
     public RecordImport(final StorageNode node) {
         this.node = node;
-        this.parts = NodeParts.of(node);
+        this.parts = Nodes.partsOf(node);
     }
 
     /**

@@ -70,7 +70,7 @@ public final class StoreSync implements PeerProtocol {
             final @Nullable HistorySource source) {
         this.network = network;
         final NodeConfig config = node.config();
-        final NodeParts parts = NodeParts.of(node);
+        final NodeParts parts = Nodes.partsOf(node);
         final LocalStore store = parts.store();
         final NodeRing ring = parts.ring();
         final StoreRoster roster = new StoreRoster(store.engine(), config.selfName(), env, ring::setRoster);

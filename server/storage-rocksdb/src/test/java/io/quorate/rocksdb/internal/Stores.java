@@ -9,7 +9,7 @@ import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.FakeEnv;
@@ -105,13 +105,13 @@ final class Stores implements AutoCloseable {
 
     CompletableFuture<Object> forget(final byte[] key, final long timestamp) {
         final CompletableFuture<Object> answer = new CompletableFuture<>();
-        NodeParts.of(node).forget(new PeerEntry(key, false, timestamp, 1, new byte[0]), sinkOf(answer));
+        Nodes.partsOf(node).forget(new PeerEntry(key, false, timestamp, 1, new byte[0]), sinkOf(answer));
         return answer;
     }
 
     Object put(final PeerEntry entry, final Reserve reserve) throws Exception {
         final CompletableFuture<Object> answer = new CompletableFuture<>();
-        NodeParts.of(node).store().put(entry, reserve, sinkOf(answer));
+        Nodes.partsOf(node).store().put(entry, reserve, sinkOf(answer));
         return answer.get(60, TimeUnit.SECONDS);
     }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.node.SyncOptions;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.message.RepairScope;
 import io.quorate.node.internal.message.RepairState;
@@ -112,14 +112,14 @@ final class CatchUpScriptsTest {
     }
 
     private RepairState repair(final int number, final RepairScope scope) {
-        final long before = NodeParts.of(node(number).node).repair(scope).endedCount();
+        final long before = Nodes.partsOf(node(number).node).repair(scope).endedCount();
         for (int second = 0;
-                second < 50 && NodeParts.of(node(number).node).repair(null).endedCount() == before;
+                second < 50 && Nodes.partsOf(node(number).node).repair(null).endedCount() == before;
                 second++) {
             runSeconds(1);
         }
-        assertEquals(before + 1, NodeParts.of(node(number).node).repair(null).endedCount());
-        return NodeParts.of(node(number).node).repair(null);
+        assertEquals(before + 1, Nodes.partsOf(node(number).node).repair(null).endedCount());
+        return Nodes.partsOf(node(number).node).repair(null);
     }
 
     private static boolean asksForRecords(final PeerCall call) {
@@ -138,7 +138,7 @@ final class CatchUpScriptsTest {
 
         assertTrue(areEqual());
         assertEquals(1_500, meter(0, "quorate.node.pulled.writes"));
-        assertEquals(1, NodeParts.of(node(0).node).repair(null).endedCount(), "comparisons are no repairs");
+        assertEquals(1, Nodes.partsOf(node(0).node).repair(null).endedCount(), "comparisons are no repairs");
     }
 
     @Test
@@ -266,7 +266,7 @@ final class CatchUpScriptsTest {
     void shouldCountNoMissedWriteWhenItPullsOneThatIsInFlight() {
         startThree();
         node(0).stallsAnswer = call -> true;
-        NodeParts.of(node(0).node).repair(RepairScope.DEFAULT);
+        Nodes.partsOf(node(0).node).repair(RepairScope.DEFAULT);
         runSeconds(2);
         node(1).ask(TestRequest.store(key(1), VALUE, version(1)));
 
@@ -274,7 +274,7 @@ final class CatchUpScriptsTest {
         runSeconds(2);
 
         assertEquals(1, node(0).keys.entryCount());
-        assertEquals(0, NodeParts.of(node(0).node).repair(null).missedCount());
+        assertEquals(0, Nodes.partsOf(node(0).node).repair(null).missedCount());
         assertEquals(0, meter(0, "quorate.node.pulled.writes"));
     }
 
@@ -291,7 +291,7 @@ final class CatchUpScriptsTest {
 
         node(0).resume();
         runSeconds(600);
-        assertEquals(100, NodeParts.of(node(0).node).repair(null).missedCount());
+        assertEquals(100, Nodes.partsOf(node(0).node).repair(null).missedCount());
     }
 
     @Test
@@ -450,7 +450,7 @@ final class CatchUpScriptsTest {
         start(3, node -> node.repairEveryNs = SyncOptions.NEVER);
         fill(1, 1);
         node(0).stallsAnswer = CatchUpScriptsTest::asksForRecords;
-        NodeParts.of(node(0).node).repair(RepairScope.DEFAULT);
+        Nodes.partsOf(node(0).node).repair(RepairScope.DEFAULT);
         runSeconds(1);
         node(0).stallsAnswer = call -> false;
         delete(0, 0, 1, 2);
@@ -477,7 +477,7 @@ final class CatchUpScriptsTest {
         start(3, node -> node.repairEveryNs = SyncOptions.NEVER);
         fill(1, 1);
         node(0).stallsNextWrite = true;
-        NodeParts.of(node(0).node).repair(RepairScope.DEFAULT);
+        Nodes.partsOf(node(0).node).repair(RepairScope.DEFAULT);
         runSeconds(1);
         delete(0, 0, 1, 2);
         outlastTheGrace();
@@ -529,7 +529,7 @@ final class CatchUpScriptsTest {
         start(3, node -> node.repairEveryNs = SyncOptions.NEVER);
         fill(1, 1);
         node(0).stallsNextWrite = true;
-        NodeParts.of(node(0).node).repair(RepairScope.DEFAULT);
+        Nodes.partsOf(node(0).node).repair(RepairScope.DEFAULT);
         runSeconds(1);
         delete(0, 0, 1, 2);
         nodes.forEach(ScriptedNode::raiseEpoch);
@@ -677,7 +677,7 @@ final class CatchUpScriptsTest {
     void shouldNotBeBehindWhenAnOverloadPostponesEveryComparison() {
         startThree();
         for (int second = 0; second < 3_600; second += 10) {
-            NodeParts.of(node(0).node).noteOverload();
+            Nodes.partsOf(node(0).node).noteOverload();
             runSeconds(10);
             assertFalse(ageOf(0).isBehind());
         }

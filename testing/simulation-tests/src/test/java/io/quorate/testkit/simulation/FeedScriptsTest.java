@@ -11,7 +11,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.quorum.internal.atomic.Ballots;
 import io.quorate.ring.NodeDescriptor;
@@ -74,7 +74,7 @@ final class FeedScriptsTest {
             ask(write);
             assertEquals(FeedFields.NOTICE_BYTES, next(ALL).valueLength());
         }
-        NodeParts.of(node)
+        Nodes.partsOf(node)
                 .forget(new PeerEntry(KEY, false, version.timestamp(), version.writerId(), new byte[0]), new End());
         assertEquals(FeedFields.NOTICE_BYTES, next(ALL).valueLength());
 

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.MemberChange;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.message.ClusterHistory;
 import io.quorate.node.internal.message.PeerCall;
@@ -118,7 +118,7 @@ final class PurgeScriptsTest {
     }
 
     private void repair(final int number) {
-        NodeParts.of(node(number).node).repair(RepairScope.DEFAULT);
+        Nodes.partsOf(node(number).node).repair(RepairScope.DEFAULT);
         runSeconds(5);
     }
 
@@ -344,10 +344,10 @@ final class PurgeScriptsTest {
                 .withPurge(floor);
         final Function<ClusterHistory, PeerCall> handshake = history -> new PeerCall(
                 caller, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history, null, null, 0);
-        NodeParts.of(node(0).node).answer(handshake.apply(known));
-        NodeParts.of(node(1).node).answer(handshake.apply(known));
+        Nodes.partsOf(node(0).node).answer(handshake.apply(known));
+        Nodes.partsOf(node(1).node).answer(handshake.apply(known));
 
-        NodeParts.of(node(2).node).answer(handshake.apply(known.withConfirmedFloor(floor)));
+        Nodes.partsOf(node(2).node).answer(handshake.apply(known.withConfirmedFloor(floor)));
         runSeconds(30);
 
         assertEquals(ReplicaReply.ABSENT, stateOf(2));
@@ -447,7 +447,7 @@ final class PurgeScriptsTest {
 
         awaitPurge();
 
-        assertTrue(NodeParts.of(node(2).node).repair(null).isRunning());
+        assertTrue(Nodes.partsOf(node(2).node).repair(null).isRunning());
         assertAllEmpty();
     }
 
@@ -558,7 +558,7 @@ final class PurgeScriptsTest {
     @Test
     void shouldPurgeNothingWhenAMemberKeepsAllTombstones() {
         start(3);
-        NodeParts.of(node(2).node).setAtomicHorizonMs(NodeConfig.KEEP_TOMBSTONES);
+        Nodes.partsOf(node(2).node).setAtomicHorizonMs(NodeConfig.KEEP_TOMBSTONES);
         letDie(0, 1, 2);
 
         awaitPurge();

@@ -11,7 +11,7 @@ import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.rocksdb.internal.RocksEngines;
@@ -131,7 +131,7 @@ final class RecordCacheStressTest {
             begun.set(key, step);
             final CompletableFuture<TestReply> answer = new CompletableFuture<>();
             if (step % DROP_EVERY == 0) {
-                NodeParts.of(node).forget(new PeerEntry(key(key), false, step - 1, 1, new byte[0]), sinkOf(answer));
+                Nodes.partsOf(node).forget(new PeerEntry(key(key), false, step - 1, 1, new byte[0]), sinkOf(answer));
             } else {
                 node.handle(store(key, step), new NodeReply(), sinkOf(answer));
             }

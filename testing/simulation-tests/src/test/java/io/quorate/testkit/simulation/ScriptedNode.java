@@ -8,7 +8,7 @@ import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.SyncOptions;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.history.StoreHistory;
@@ -96,7 +96,7 @@ final class ScriptedNode {
         final List<NodeDescriptor> members =
                 all.stream().map(other -> NodeDescriptor.of(other.name)).toList();
         node = new StorageNode(NodeConfig.of(name, members).withTombstoneGraceMs(graceMs), new Engine(), env);
-        NodeParts.of(node).setAtomicHorizonMs(HORIZON_MS);
+        Nodes.partsOf(node).setAtomicHorizonMs(HORIZON_MS);
         isUp = true;
         new StoreSync(node, new Network(), options.withUpkeep(SyncOptions.NEVER, repairEveryNs), env).start();
     }
@@ -251,7 +251,7 @@ final class ScriptedNode {
                 }
                 final PeerAnswer answer;
                 try {
-                    answer = other.answering.apply(NodeParts.of(other.node).answer(other.hearing.apply(call)));
+                    answer = other.answering.apply(Nodes.partsOf(other.node).answer(other.hearing.apply(call)));
                 } catch (final SalvageDeferredException e) {
                     callback.onFailure(e.getMessage());
                     return;

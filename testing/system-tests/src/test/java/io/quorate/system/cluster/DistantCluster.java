@@ -5,7 +5,7 @@ import io.quorate.cli.PortForward;
 import io.quorate.cli.Program;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.RecordImport;
 import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.RingConfig;
@@ -132,7 +132,7 @@ interface DistantCluster extends AutoCloseable {
                     Integer.MAX_VALUE,
                     false,
                     (key, entry) -> records.add(Arrays.toString(key) + entry.timestamp()));
-            return records + " " + NodeParts.of(node).repair(null).endedCount() + " "
+            return records + " " + Nodes.partsOf(node).repair(null).endedCount() + " "
                     + new RecordImport(node).origin().clockReset();
         }
 

@@ -1,7 +1,7 @@
 package io.quorate.testkit.simulation;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.RepairScope;
 import io.quorate.testkit.check.AtomicOperation;
 import io.quorate.testkit.internal.SeededRandom;
@@ -181,11 +181,11 @@ final class Accidents {
     private void repair() {
         for (final SimulatedNode member : members) {
             final long ended =
-                    NodeParts.of(member.node()).repair(RepairScope.DEFAULT).endedCount();
+                    Nodes.partsOf(member.node()).repair(RepairScope.DEFAULT).endedCount();
             cluster.runUntil(
                     "a repair has ended",
                     SimulatedCluster.STEP_TIMEOUT_NS,
-                    () -> NodeParts.of(member.node()).repair(null).endedCount() > ended);
+                    () -> Nodes.partsOf(member.node()).repair(null).endedCount() > ended);
         }
     }
 

@@ -4,7 +4,7 @@ import io.quorate.node.NodeReply;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.message.PeerCall;
@@ -65,7 +65,7 @@ final class ForeignCluster {
         final PeerNetwork network = new PeerNetwork() {
             @Override
             public void call(final String other, final PeerCall call, final Callback callback) {
-                steps.add(() -> callback.onAnswer(NodeParts.of(nodeOf(other)).answer(call)));
+                steps.add(() -> callback.onAnswer(Nodes.partsOf(nodeOf(other)).answer(call)));
             }
 
             @Override

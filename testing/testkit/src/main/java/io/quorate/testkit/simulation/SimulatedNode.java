@@ -6,7 +6,7 @@ import io.quorate.node.ReplySink;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.ServedEpoch;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.node.internal.message.ClusterHistory;
@@ -183,10 +183,10 @@ final class SimulatedNode {
 
     private StorageNode open() {
         final StorageNode opened = new StorageNode(config, hasTree ? new ScannedTree(engine) : engine, env);
-        NodeParts.of(opened).setAtomicHorizonMs(atomicHorizonMs);
+        Nodes.partsOf(opened).setAtomicHorizonMs(atomicHorizonMs);
         final int crashesBefore = crashCount;
         if (ignoresConditions) {
-            NodeParts.of(opened).refuseShortSets();
+            Nodes.partsOf(opened).refuseShortSets();
         } else {
             opened.holdRequests((delayNs, task) -> process.after(delayNs, () -> {
                 if (crashesBefore == crashCount) {
@@ -243,13 +243,13 @@ final class SimulatedNode {
     /** Makes it serve conditional prepares as reads, as a server without conditions does. */
     void ignoreConditions() {
         ignoresConditions = true;
-        NodeParts.of(node).refuseShortSets();
+        Nodes.partsOf(node).refuseShortSets();
         node.releaseHeldRequests();
     }
 
     void setAtomicHorizonMs(final long horizonMs) {
         atomicHorizonMs = horizonMs;
-        NodeParts.of(node).setAtomicHorizonMs(horizonMs);
+        Nodes.partsOf(node).setAtomicHorizonMs(horizonMs);
     }
 
     /** As a server does every few seconds. */
@@ -263,7 +263,7 @@ final class SimulatedNode {
 
     /** What the node tells a peer of its cluster's history. */
     ClusterHistory clusterHistory() {
-        return up ? Objects.requireNonNull(NodeParts.of(node).history()).get() : ClusterHistory.UNKNOWN;
+        return up ? Objects.requireNonNull(Nodes.partsOf(node).history()).get() : ClusterHistory.UNKNOWN;
     }
 
     private SimulatedEnv sameAtEachStart() {
@@ -274,7 +274,7 @@ final class SimulatedNode {
     @Nullable
     PeerAnswer answer(final PeerCall call) {
         try {
-            return up && foreignNode == null ? NodeParts.of(node).answer(call) : null;
+            return up && foreignNode == null ? Nodes.partsOf(node).answer(call) : null;
         } catch (final SalvageDeferredException e) {
             return null;
         }
@@ -430,7 +430,7 @@ final class SimulatedNode {
             return;
         }
         try {
-            NodeParts.of(node).followRing(ring);
+            Nodes.partsOf(node).followRing(ring);
         } catch (final IllegalArgumentException e) {
             world.note(() -> name() + " refuses a ring: " + e.getMessage());
         }

@@ -11,7 +11,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.FakeEnv;
@@ -221,7 +221,8 @@ public abstract class StorageEngineContract {
     private void forget(final byte[] key, final Version version) {
         assertNotNull(node);
         final EngineCaller caller = caller();
-        NodeParts.of(node).forget(new PeerEntry(key, false, version.timestamp(), version.writerId(), NO_BOUND), caller);
+        Nodes.partsOf(node)
+                .forget(new PeerEntry(key, false, version.timestamp(), version.writerId(), NO_BOUND), caller);
         caller.await();
     }
 

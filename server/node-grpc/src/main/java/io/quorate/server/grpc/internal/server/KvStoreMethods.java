@@ -8,7 +8,7 @@ import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.StorageNode;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.RecordImport;
 import io.quorate.proto.kvstore.GetRequest;
 import io.quorate.proto.kvstore.GetResponse;
@@ -193,15 +193,15 @@ public final class KvStoreMethods {
                     .setCommit(Objects.requireNonNullElse(BuildCommit.ofThisProgram(), ""))
                     .setRelease(ReleaseNumber.CURRENT)
                     .setFeatures(state.features())
-                    .setFloorLeadMs(NodeParts.of(storage).floorLeadMs())
-                    .setMaxBehindMs(NodeParts.of(storage).maxBehindMs())
+                    .setFloorLeadMs(Nodes.partsOf(storage).floorLeadMs())
+                    .setMaxBehindMs(Nodes.partsOf(storage).maxBehindMs())
                     .setCondition(ConditionMessages.of(storage.condition()))
                     .setRepairAge(ConditionMessages.of(storage.repairAge()))
                     .setIsRestoring(new RecordImport(storage).isRestoring())
                     .setLimits(NodeLimits.newBuilder()
                             .setMaxKeyBytes(storage.config().maxKeyBytes())
                             .setMaxValueBytes(storage.config().maxValueBytes())
-                            .setRefusesAtomicKeys(NodeParts.of(storage).whyNoAtomicKeys() != null))
+                            .setRefusesAtomicKeys(Nodes.partsOf(storage).whyNoAtomicKeys() != null))
                     .setCapabilities(Capabilities.QUORATE_NODE);
             for (final RingMember member : state.members()) {
                 out.putNodes(member.node().name(), member.active());

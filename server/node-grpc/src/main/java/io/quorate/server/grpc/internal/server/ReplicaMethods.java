@@ -8,7 +8,7 @@ import io.grpc.stub.StreamObserver;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.StorageNode;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.RepairState;
 import io.quorate.proto.v1.AtomicRequest;
 import io.quorate.proto.v1.AtomicResponse;
@@ -51,7 +51,7 @@ public final class ReplicaMethods {
             final StorageNode node, final RepairRequest request, final StreamObserver<RepairResponse> observer) {
         final RepairState state;
         try {
-            state = NodeParts.of(node).repair(request.hasBegin() ? StoreMessages.of(request.getBegin()) : null);
+            state = Nodes.partsOf(node).repair(request.hasBegin() ? StoreMessages.of(request.getBegin()) : null);
         } catch (final IllegalStateException | IllegalArgumentException e) {
             observer.onError(
                     Status.FAILED_PRECONDITION.withDescription(e.getMessage()).asRuntimeException());
@@ -75,7 +75,7 @@ public final class ReplicaMethods {
                 .setIncarnationHigh(node.incarnationHigh())
                 .setIncarnationLow(node.incarnationLow())
                 .setRingEpoch(node.ringState().epoch())
-                .setWallMs(NodeParts.of(node).wallMs())
+                .setWallMs(Nodes.partsOf(node).wallMs())
                 .build();
     }
 

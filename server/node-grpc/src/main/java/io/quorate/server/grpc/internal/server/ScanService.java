@@ -9,7 +9,7 @@ import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.StorageNode;
-import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.PeerProtocol;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.peer.SalvageDeferredException;
@@ -71,7 +71,7 @@ public final class ScanService implements AutoCloseable {
     /** The node must learn nothing from a member that is too old, and must not be fenced by it. Only members of its ring can be asked. */
     private void admit(
             final ScanRequest request, final Object connection, final StreamObserver<ScanResponse> observer) {
-        final PeerProtocol sync = NodeParts.of(node).sync();
+        final PeerProtocol sync = Nodes.partsOf(node).sync();
         if (sync == null || !request.hasFrom() || request.getRelease() >= ReleaseNumber.OLDEST_PEER) {
             submit(request, observer);
         } else if (!request.hasHistory()) {
@@ -132,7 +132,7 @@ public final class ScanService implements AutoCloseable {
     private ScanResponse page(final ScanRequest request) {
         if (request.hasFrom()) {
             final PeerCall call = StoreMessages.of(request);
-            return StoreMessages.of(call, NodeParts.of(node).answer(call))
+            return StoreMessages.of(call, Nodes.partsOf(node).answer(call))
                     .setNode(ReplicaMethods.infoOf(node))
                     .build();
         }
