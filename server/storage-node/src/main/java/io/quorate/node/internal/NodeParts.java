@@ -106,7 +106,7 @@ public final class NodeParts {
     }
 
     /**
-     * Like {@link StorageNode#updateRing}, for a ring from a source that moves keys when members change. A node with a vote
+     * Like {@code StorageNode.updateRing}, for a ring from a source that moves keys when members change. A node with a vote
      * refuses a ring that places keys differently without such a change. From then on it also refuses all requests with
      * that ring's epoch.
      *
