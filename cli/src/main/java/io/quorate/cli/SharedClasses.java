@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * <p>It is a static archive. A dynamic one would need the JDK's own, which the image's Java lacks, and could not hold
  * picocli's classes, whose bytecode is too old.
  */
-public final class SharedClasses {
+final class SharedClasses {
 
     private static final long STEP_LIMIT_S = 120;
 

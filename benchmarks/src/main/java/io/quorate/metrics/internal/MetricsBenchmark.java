@@ -15,7 +15,7 @@ import org.openjdk.jmh.annotations.State;
 /**
  * What it costs to count an event, and to record a latency; one set of metrics for all threads, as in a client.
  *
- * <pre>for t in 1 2 4 16; do java -jar benchmarks/target/benchmarks.jar metrics.MetricsBenchmark -foe true -prof gc -t $t; done</pre>
+ * <pre>for t in 1 2 4 16; do java -jar benchmarks/target/benchmarks.jar MetricsBenchmark -foe true -prof gc -t $t; done</pre>
  *
  * <p>Measured: one counter, and one latency histogram with values that spread over 1,000 ns to 2 ms, so that threads seldom meet in a bucket, though they
  * always meet in the histogram's total. A get counts ten events and records four latencies. Not measured: reading them.

@@ -1,7 +1,6 @@
-package io.quorate.version;
+package io.quorate.version.internal;
 
 import io.quorate.bench.internal.ShortOperation;
-import io.quorate.version.internal.HybridLogicalClock;
 import java.util.concurrent.atomic.AtomicLong;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;

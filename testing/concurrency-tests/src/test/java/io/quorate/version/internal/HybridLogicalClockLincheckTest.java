@@ -1,7 +1,6 @@
-package io.quorate.version;
+package io.quorate.version.internal;
 
 import io.quorate.concurrency.LincheckEffort;
-import io.quorate.version.internal.HybridLogicalClock;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;

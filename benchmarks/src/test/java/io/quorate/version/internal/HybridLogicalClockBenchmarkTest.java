@@ -1,4 +1,4 @@
-package io.quorate.version;
+package io.quorate.version.internal;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

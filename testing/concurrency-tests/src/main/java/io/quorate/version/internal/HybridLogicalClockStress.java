@@ -1,8 +1,7 @@
-package io.quorate.version;
+package io.quorate.version.internal;
 
 import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 
-import io.quorate.version.internal.HybridLogicalClock;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.JCStressTest;
