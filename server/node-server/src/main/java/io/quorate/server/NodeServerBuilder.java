@@ -191,8 +191,8 @@ public final class NodeServerBuilder {
     }
 
     /**
-     * Bounds all caches and write buffers of {@link #data}, except for 5 MiB of the record cache. Default: 256 MiB, to which
-     * {@link #recordCacheBytes} adds.
+     * Bounds all caches and write buffers of {@link #data}, except for 5 MiB of the record cache. Default: 256 MiB. If you set
+     * only {@link #recordCacheBytes}, that comes on top.
      *
      * @param value bytes, at least 8 MiB
      * @return this builder
@@ -204,9 +204,9 @@ public final class NodeServerBuilder {
 
     /**
      * Lets the record cache of {@link #data} grow up to so much heap. If {@link #dataMemoryBytes} is set, the cache gets at most five eighths of
-     * that. By default it takes at most a thirteenth of that memory, and 2% of the heap, since the application needs its heap.
+     * that. By default it takes at most a thirteenth of that memory, and 2% of the heap, but at least 5 MiB, since the application needs its heap.
      *
-     * @param value bytes, at least 5 MiB
+     * @param value bytes, from 5 MiB to 55% of the heap
      * @return this builder
      * @since 0.10.0
      */

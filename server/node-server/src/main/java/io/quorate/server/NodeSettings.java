@@ -94,6 +94,10 @@ record NodeSettings(
             throw new IllegalArgumentException("recordCacheBytes(" + recordCacheBytes + ") must be "
                     + DiskOptions.LEAST_RECORD_CACHE_BYTES + " or more, which is 5 MiB");
         }
+        if (recordCacheBytes != null && recordCacheBytes > MemoryEngine.defaultMaxBytes()) {
+            throw new IllegalArgumentException("recordCacheBytes(" + recordCacheBytes + ") must be at most "
+                    + MemoryEngine.defaultMaxBytes() + ", which is 55% of the heap: lower it, or raise -Xmx");
+        }
         if (maxMemoryBytes != null) {
             checkMaxMemory(maxMemoryBytes);
         }

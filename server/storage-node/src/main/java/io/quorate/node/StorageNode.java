@@ -429,7 +429,7 @@ public final class StorageNode implements AutoCloseable {
                 NodeMeter.gauge(
                         "quorate.node.cache.fill",
                         null,
-                        "Share of the record cache that is in use; at 1, it drops records. NaN without --data.",
+                        "Share of its limit to which the record cache has grown; at 1, it drops records. NaN without --data.",
                         engine::cacheFill),
                 NodeMeter.counter(
                         "quorate.node.cache.misses",

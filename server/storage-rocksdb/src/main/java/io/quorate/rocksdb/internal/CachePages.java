@@ -4,6 +4,8 @@ import io.quorate.node.internal.memory.Slabs;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Cuts the pages of a {@link RecordCache} out of {@link Slabs}, which it allocates when they are needed. A page is never given back.
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class CachePages {
     static final int SHIFT = 15;
     static final int BYTES = 1 << SHIFT;
+
+    private static final Logger LOG = LoggerFactory.getLogger(CachePages.class);
 
     /** It begins at {@code at} in its slab, and is all zeros when it is taken. */
     record Page(ByteBuffer slab, int at) {
@@ -27,6 +31,8 @@ final class CachePages {
     private ByteBuffer slab = ByteBuffer.allocate(0);
     private int nextAt;
     private long slabBytes;
+    /** Each further try could cost a full collection. */
+    private boolean isHeapFull;
 
     CachePages(final long maxBytes, final IntFunction<byte[]> allocator) {
         this.maxBytes = maxBytes;
@@ -35,6 +41,9 @@ final class CachePages {
 
     /** Returns null if the heap is full. A cache that cannot grow must not fail a read or a commit. */
     synchronized @Nullable Page tryTake() {
+        if (isHeapFull) {
+            return null;
+        }
         try {
             if (nextAt == slab.capacity()) {
                 slab = ByteBuffer.wrap(allocator.apply(Slabs.nextBytes(slabBytes, maxBytes, BYTES)));
@@ -45,6 +54,8 @@ final class CachePages {
             nextAt += BYTES;
             return page;
         } catch (final OutOfMemoryError e) {
+            isHeapFull = true;
+            LOG.warn("the heap is full, so the record cache stays at {} MiB: give the JVM more heap", slabBytes >> 20);
             return null;
         }
     }

@@ -24,7 +24,11 @@ final class CacheSegment {
     /** An entry has a hash and a start. It is empty while its start is 0. */
     private static final int ENTRY_BYTES = 2 * Long.BYTES;
 
-    private static final int BUCKET_BYTES = 4 * ENTRY_BYTES;
+    /** With fewer entries in a bucket, or more of them in use, many keys would push each other out although the ring has room. */
+    private static final int BUCKET_BYTES = 8 * ENTRY_BYTES;
+
+    private static final int USED_ENTRIES_PER_PAGE = CachePages.BYTES / ENTRY_BYTES * 3 / 8;
+    private static final int NONE = -1;
     private static final int CACHE_LINE_BYTES = 64;
     private static final int IN_PAGE = CachePages.BYTES - 1;
 
@@ -53,6 +57,7 @@ final class CacheSegment {
     private int indexPages = 1;
     private int entryCount;
     private int turnedAway;
+    private int firstSpareAt;
     private boolean isFull;
 
     /** No record starts below one page. */
@@ -100,7 +105,7 @@ final class CacheSegment {
     void evict(final long hash) {
         final Page page = indexPageOf(hash);
         final int entry = entryOf(page, hash);
-        if (holds(page, entry, hash)) {
+        if (entry != NONE) {
             page.slab().putLong(entry + Long.BYTES, -Math.abs(startAt(page, entry)));
         }
     }
@@ -111,10 +116,10 @@ final class CacheSegment {
             return true;
         }
         final Page page = indexPageOf(hash);
-        final int entry = entryOf(page, hash);
-        if (holds(page, entry, hash)) {
+        if (entryOf(page, hash) != NONE) {
             return true;
         }
+        final int entry = spareEntryOf(page, hash);
         if (isIntact(startAt(page, entry))) {
             return ++turnedAway % READS_PER_CHANCE == 0;
         }
@@ -128,7 +133,8 @@ final class CacheSegment {
         final Page indexPage = indexPageOf(hash);
         final long last = Math.abs(startOf(indexPage, hash));
         final long start = isIntact(last) && length <= placeLengthOf(last) ? last : append(length);
-        final int entry = entryOf(indexPage, hash);
+        final int own = entryOf(indexPage, hash);
+        final int entry = own != NONE ? own : spareEntryOf(indexPage, hash);
         entryCount += startAt(indexPage, entry) == 0 ? 1 : 0;
         setEntry(indexPage, entry, hash, start);
 
@@ -198,8 +204,8 @@ final class CacheSegment {
     // ---- the index
 
     private void growIndex() {
-        final boolean isSmall = entryCount > indexPages * (CachePages.BYTES / ENTRY_BYTES / 2)
-                || ringPages > indexPages * RING_PAGES_PER_INDEX_PAGE;
+        final boolean isSmall =
+                entryCount > indexPages * USED_ENTRIES_PER_PAGE || ringPages > indexPages * RING_PAGES_PER_INDEX_PAGE;
         if (isSmall && !isFull && hasRoomFor(indexPages) && tryTake(index, indexPages, indexPages)) {
             for (int number = 0; number < indexPages; number++) {
                 split(index[number], index[number + indexPages]);
@@ -226,27 +232,47 @@ final class CacheSegment {
 
     private static long startOf(final Page page, final long hash) {
         final int entry = entryOf(page, hash);
-        return holds(page, entry, hash) ? startAt(page, entry) : 0;
+        return entry == NONE ? 0 : startAt(page, entry);
     }
 
-    /** The entry of the hash, or else an empty one of its bucket, or else that with the lowest start. */
     private static int entryOf(final Page page, final long hash) {
-        final int first = page.at() + (((int) (hash >>> BUCKET_SHIFT) * BUCKET_BYTES) & IN_PAGE);
-        int spare = first;
+        final int first = bucketOf(page, hash);
         for (int entry = first; entry < first + BUCKET_BYTES; entry += ENTRY_BYTES) {
-            if (holds(page, entry, hash)) {
+            // An empty entry is all zeros, and must not pass for that of the hash 0.
+            if (page.slab().getLong(entry) == hash && startAt(page, entry) != 0) {
                 return entry;
             }
-            final long spareStart = startAt(page, spare);
-            final long start = startAt(page, entry);
-            spare = spareStart != 0 && (start == 0 || start < spareStart) ? entry : spare;
+        }
+        return NONE;
+    }
+
+    /** The entry of least worth in the bucket of a hash. Equal ones take turns, or two keys could keep replacing each other. */
+    private int spareEntryOf(final Page page, final long hash) {
+        final int first = bucketOf(page, hash);
+        firstSpareAt = isFull ? (firstSpareAt + ENTRY_BYTES) % BUCKET_BYTES : 0;
+        int spare = first;
+        long leastWorth = Long.MAX_VALUE;
+        for (int offset = 0; offset < BUCKET_BYTES; offset += ENTRY_BYTES) {
+            final int entry = first + (firstSpareAt + offset) % BUCKET_BYTES;
+            final long worth = worthOf(startAt(page, entry));
+            if (worth < leastWorth) {
+                leastWorth = worth;
+                spare = entry;
+            }
         }
         return spare;
     }
 
-    /** An empty entry is all zeros, and must not pass for that of the hash 0. */
-    private static boolean holds(final Page page, final int entry, final long hash) {
-        return page.slab().getLong(entry) == hash && startAt(page, entry) != 0;
+    /** In rising order: empty, without a record, seen, and then the records from the oldest on. */
+    private long worthOf(final long start) {
+        if (start == 0 || isIntact(start)) {
+            return start;
+        }
+        return start == SEEN ? 2 : 1;
+    }
+
+    private static int bucketOf(final Page page, final long hash) {
+        return page.at() + (((int) (hash >>> BUCKET_SHIFT) * BUCKET_BYTES) & IN_PAGE);
     }
 
     private static long startAt(final Page page, final int entry) {

@@ -45,21 +45,26 @@ final class RecordCacheTest {
         cache.fill(HASH, stamp, KEY, KEY.length, record(timestamp, 1, 10), true);
     }
 
-    @Test
-    void shouldShowOnlyTheLatestRecordWhenHashesCollideAndTheRingsWrap() {
+    /** With many small records, the indexes also split. The first two keys have the hash 0. */
+    @ParameterizedTest
+    @CsvSource({"5, 4000, 2000, 100000", "16, 200000, 100, 600000"})
+    void shouldShowOnlyTheLatestRecordWhenHashesCollideAndTheRingsWrap(
+            final long mib, final int keyCount, final int usualBytes, final int steps) {
+        final RecordCache sized = new RecordCache(mib << 20);
         final long seed = Long.getLong("quorate.seed", System.nanoTime());
         System.out.println("seed " + seed);
         final Random random = new Random(seed);
-        final long[] latest = new long[4_000];
+        final long[] latest = new long[keyCount];
         int hits = 0;
         int misses = 0;
-        for (int step = 1; step <= 100_000; step++) {
+        for (int step = 1; step <= steps; step++) {
             final int number = random.nextInt(latest.length);
-            final byte[] key = {(byte) (number >> 8), (byte) number, 0};
+            final byte[] key = {(byte) (number >> 16), (byte) (number >> 8), (byte) number, 0};
             // Two keys share a hash.
             final long hash = RecordCache.hashOf(number & ~1, key, key.length);
-            final long stamp = cache.show(hash, key, key.length, reply, true);
-            final int valueBytes = random.nextInt(random.nextInt(10) == 0 ? 2 * RecordCache.MAX_ENTRY_BYTES : 2_000);
+            final long stamp = sized.show(hash, key, key.length, reply, true);
+            final int valueBytes = random.nextInt(
+                    random.nextInt(20_000 / usualBytes) == 0 ? 2 * RecordCache.MAX_ENTRY_BYTES : usualBytes);
             if (stamp == RecordCache.HIT) {
                 hits++;
                 assertEquals(latest[number], reply.timestamp());
@@ -69,12 +74,12 @@ final class RecordCacheTest {
                 }
             } else {
                 misses++;
-                cache.fill(hash, stamp, key, key.length, record(latest[number], number, valueBytes), step % 2 == 0);
+                sized.fill(hash, stamp, key, key.length, record(latest[number], number, valueBytes), step % 2 == 0);
             }
             if (random.nextBoolean()) {
-                cache.beginWrite(hash);
+                sized.beginWrite(hash);
                 latest[number] = random.nextInt(10) == 0 ? 0 : step;
-                cache.endWrite(hash, key, key.length, record(latest[number], number, valueBytes));
+                sized.endWrite(hash, key, key.length, record(latest[number], number, valueBytes));
             }
         }
         assertTrue(hits > 10_000 && misses > 10_000, hits + " hits, " + misses + " misses");
@@ -171,6 +176,21 @@ final class RecordCacheTest {
 
         assertTrue(readAll(limited, 0, 10_000, 200) > 9_000);
         assertTrue(allocatedBytes <= limit + limit / 32, allocatedBytes + " bytes");
+    }
+
+    @Test
+    void shouldTakeNewKeysWhenAJobLoopsOverThemInAFullCache() {
+        final RecordCache limited = new RecordCache(16 << 20);
+        for (int first = 0; first < 400_000; first += 1_000) {
+            readAll(limited, first, 1_000, 200);
+            readAll(limited, first, 1_000, 200);
+        }
+        for (int round = 0; round < 3; round++) {
+            readAll(limited, 1_000_000, 25_000, 200);
+        }
+
+        final int hits = readAll(limited, 1_000_000, 25_000, 200);
+        assertTrue(hits > 0.95 * 25_000, hits + " hits");
     }
 
     @Test

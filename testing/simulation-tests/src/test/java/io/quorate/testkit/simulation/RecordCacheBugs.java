@@ -60,6 +60,7 @@ final class RecordCacheBugs {
                             "CacheSegment",
                             "setEntry(to, to.at() + offset, hash, startAt(from, entry));",
                             "setEntry(to, to.at() + offset, hash, Math.abs(startAt(from, entry)));")),
+            bug("PLACE_REUSED_FOR_A_LONGER_RECORD", READS, in("CacheSegment", "&& length <= placeLengthOf(last)", "")),
             bug(
                     "ABSENCE_OUTLASTS_A_WRITE",
                     RIVALS,

@@ -98,7 +98,7 @@ final class RecordCacheStressTest {
         race(List.of(rivals), List.of(reader, reader));
     }
 
-    /** A scan passes the cache by, so it sees the later write first. The earlier key is in the cache as absent. */
+    /** A scan passes the cache by, so it sees the later write first. The read of its version puts the earlier key into the cache as absent. */
     @Test
     void shouldShowAnEarlierWriteWhenALaterOneIsVisible() throws Exception {
         final AtomicInteger round = new AtomicInteger();
@@ -106,7 +106,7 @@ final class RecordCacheStressTest {
             for (int pair = 0; pair < ROUNDS; pair = round.incrementAndGet()) {
                 assertEquals(
                         ReplicaReply.ABSENT,
-                        await(send(TestRequest.read(key(2 * pair)))).result());
+                        await(send(TestRequest.readVersion(key(2 * pair)))).result());
                 engine.beginFrame();
                 final CompletableFuture<TestReply> both =
                         send(store(2 * pair, 1)).thenCombine(send(store(2 * pair + 1, 1)), (first, last) -> last);

@@ -69,8 +69,7 @@ public final class DataOptions {
             paramLabel = "BYTES",
             converter = Numbers.Bytes.class,
             description =
-                    "Most memory for all caches and write buffers (default: 268M outside the heap, and as much of the heap as the"
-                            + " keys need, up to 40%%).")
+                    "Most memory for all caches and write buffers (default: 268M outside the heap, and up to 40%% of the heap for records).")
     private @Nullable Double memory;
 
     @Option(names = "--nodes-on-machine", hidden = true, description = "How many nodes a parent process has started.")
@@ -174,7 +173,7 @@ public final class DataOptions {
         return bytes.longValue();
     }
 
-    /** The heap up to which the record cache of a node grows that has its JVM to itself. */
+    /** The limit of the record cache, for a node that has its JVM to itself. */
     public long recordCacheBytes() {
         return recordCacheBytes(Runtime.getRuntime().maxMemory(), nodesOnMachine);
     }
