@@ -5,10 +5,11 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
+import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
-import io.quorate.node.internal.DiskEngines;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
@@ -40,8 +41,7 @@ final class StoreWriter {
         final SystemEnv env = new SystemEnv("not started");
         final DiskOptions options = new DiskOptions(SyncMode.ALWAYS, DiskOptions.LEAST_MEMORY_BYTES, reason -> {});
         System.out.println(OPENING);
-        try (StorageNode node =
-                new StorageNode(CONFIG, DiskEngines.find().open(Path.of(args[0]), CONFIG, options, env), env)) {
+        try (StorageNode node = new StorageNode(CONFIG, open(Path.of(args[0]), options, env), env)) {
             for (long version = Math.max(1, acknowledged - KEYS + 1); version <= acknowledged; version++) {
                 if (ask(node, ReplicaRequest.READ, version) < version) {
                     throw new AssertionError("version " + version + " is lost");
@@ -78,5 +78,15 @@ final class StoreWriter {
             }
         });
         return held.get(60, TimeUnit.SECONDS);
+    }
+
+    /** No API opens a store alone, and the releases have the class that does in different packages. */
+    private static StorageEngine open(final Path folder, final DiskOptions options, final Env env)
+            throws ReflectiveOperationException {
+        final boolean isInternal = StoreWriter.class.getResource("/io/quorate/node/internal/DiskEngines.class") != null;
+        final Class<?> engines =
+                Class.forName(isInternal ? "io.quorate.node.internal.DiskEngines" : "io.quorate.node.DiskEngines");
+        return (StorageEngine) engines.getMethod("open", Path.class, NodeConfig.class, DiskOptions.class, Env.class)
+                .invoke(engines.getMethod("find").invoke(null), folder, CONFIG, options, env);
     }
 }

@@ -90,7 +90,7 @@ class UpgradeIT {
     @Tag("full")
     void shouldRebuildANodeOfEitherReleaseWhenItsPeersRunTheOther() throws Exception {
         try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
-            cluster.succeed(released, "cluster init " + RING + " --members=" + cluster.target());
+            cluster.succeed(released, "cluster init " + RING + " --linearizable-puts --members=" + cluster.target());
             for (int number = 0; number < NodeProcesses.COUNT; number++) {
                 cluster.launch(number, released, RING, COLD, "--data=data-" + number);
             }
