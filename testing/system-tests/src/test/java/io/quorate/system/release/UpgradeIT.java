@@ -106,7 +106,7 @@ class UpgradeIT {
                         cluster.launch(number, jar, RING, COLD, "--data=empty-" + jar.equals(today) + number)
                                 .awaitErr(VOTES);
                     }
-                    assertEquals("kept", client.get("plain").value());
+                    assertEquals("kept", client.get("plain").text());
                     assertEquals(7, client.atomic().get("counter").number());
                 }
             }
