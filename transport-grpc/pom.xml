@@ -140,7 +140,6 @@
                 <configuration>
                   <includes>
                     <include>CausesTest</include>
-                    <include>OlderClusterTest</include>
                   </includes>
                   <!-- Also when -Dgroups selects among the other tests. -->
                   <groups>any() | none()</groups>
