@@ -238,12 +238,8 @@ public final class NodeCommand implements Callable<Integer> {
             DataOptions.engines();
             builder.data(folder)
                     .sync(data.mode())
-                    .recordCacheBytes(data.recordCacheBytes())
+                    .dataMemoryBytes(data.memoryBytes())
                     .allowDataLoss(data.allowsDataLoss());
-            final Long memoryBytes = data.memoryBytes();
-            if (memoryBytes != null) {
-                builder.dataMemoryBytes(memoryBytes);
-            }
         }
         if (metricsListen != null) {
             requireMetricsJar();
