@@ -224,7 +224,7 @@ public final class NodeServer implements AutoCloseable {
                     config.placement().hash(),
                     Objects.requireNonNullElse(settings.maxMemoryBytes(), MemoryEngine.defaultMaxBytes()));
         }
-        final DiskOptions disk = new DiskOptions(settings.sync(), settings.dataMemoryBytes(), problem -> {
+        final DiskOptions disk = settings.diskOptions(problem -> {
             diskFailure = problem;
             settings.onDiskFailure().accept(problem);
         });

@@ -1,6 +1,5 @@
 package io.quorate.server;
 
-import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
@@ -37,7 +36,8 @@ public final class NodeServerBuilder {
     private @Nullable Path data;
     private boolean inMemory;
     private SyncMode sync = SyncMode.ALWAYS;
-    private long dataMemoryBytes = DiskOptions.DEFAULT_MEMORY_BYTES;
+    private @Nullable Long dataMemoryBytes;
+    private @Nullable Long recordCacheBytes;
     private @Nullable Long maxMemoryBytes;
     private int maxKeyBytes = NodeConfig.DEFAULT_MAX_KEY_BYTES;
     private int maxValueBytes = NodeConfig.DEFAULT_MAX_VALUE_BYTES;
@@ -191,13 +191,27 @@ public final class NodeServerBuilder {
     }
 
     /**
-     * Sets the memory for caches and write buffers of {@link #data}, outside the heap. Default: 256 MiB.
+     * Bounds all caches and write buffers of {@link #data}, except for 5 MiB of the record cache. Default: 256 MiB. If you set
+     * only {@link #recordCacheBytes}, that comes on top.
      *
      * @param value bytes, at least 8 MiB
      * @return this builder
      */
     public NodeServerBuilder dataMemoryBytes(final long value) {
         dataMemoryBytes = value;
+        return this;
+    }
+
+    /**
+     * Lets the record cache of {@link #data} grow up to so much heap. If {@link #dataMemoryBytes} is set, the cache gets at most five eighths of
+     * that. By default it takes at most a thirteenth of that memory, and 2% of the heap, but at least 5 MiB, since the application needs its heap.
+     *
+     * @param value bytes, from 5 MiB to 55% of the heap
+     * @return this builder
+     * @since 0.10.0
+     */
+    public NodeServerBuilder recordCacheBytes(final long value) {
+        recordCacheBytes = value;
         return this;
     }
 
@@ -394,6 +408,7 @@ public final class NodeServerBuilder {
                 inMemory,
                 sync,
                 dataMemoryBytes,
+                recordCacheBytes,
                 maxMemoryBytes,
                 maxKeyBytes,
                 maxValueBytes,

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,8 @@ record NodeSettings(
         @Nullable Path data,
         boolean inMemory,
         SyncMode sync,
-        long dataMemoryBytes,
+        @Nullable Long dataMemoryBytes,
+        @Nullable Long recordCacheBytes,
         @Nullable Long maxMemoryBytes,
         int maxKeyBytes,
         int maxValueBytes,
@@ -84,9 +86,17 @@ record NodeSettings(
             throw new IllegalArgumentException(
                     "sync() is only for nodes with data(): name a directory, or leave it out");
         }
-        if (dataMemoryBytes < DiskOptions.LEAST_MEMORY_BYTES) {
+        if (dataMemoryBytes != null && dataMemoryBytes < DiskOptions.LEAST_MEMORY_BYTES) {
             throw new IllegalArgumentException("dataMemoryBytes(" + dataMemoryBytes + ") must be "
                     + DiskOptions.LEAST_MEMORY_BYTES + " or more, which is 8 MiB");
+        }
+        if (recordCacheBytes != null && recordCacheBytes < DiskOptions.LEAST_RECORD_CACHE_BYTES) {
+            throw new IllegalArgumentException("recordCacheBytes(" + recordCacheBytes + ") must be "
+                    + DiskOptions.LEAST_RECORD_CACHE_BYTES + " or more, which is 5 MiB");
+        }
+        if (recordCacheBytes != null && recordCacheBytes > MemoryEngine.defaultMaxBytes()) {
+            throw new IllegalArgumentException("recordCacheBytes(" + recordCacheBytes + ") must be at most "
+                    + MemoryEngine.defaultMaxBytes() + ", which is 55% of the heap: lower it, or raise -Xmx");
         }
         if (maxMemoryBytes != null) {
             checkMaxMemory(maxMemoryBytes);
@@ -319,5 +329,16 @@ record NodeSettings(
         } catch (final IllegalArgumentException e) {
             throw new IllegalArgumentException(option + "() cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    DiskOptions diskOptions(final Consumer<String> onFailure) {
+        final DiskOptions modest = new DiskOptions(
+                sync, Objects.requireNonNullElse(dataMemoryBytes, DiskOptions.DEFAULT_MEMORY_BYTES), onFailure);
+        if (recordCacheBytes == null) {
+            return modest;
+        }
+        return dataMemoryBytes == null
+                ? modest.withRecordCache(recordCacheBytes)
+                : modest.withRecordCacheWithinMemory(recordCacheBytes);
     }
 }

@@ -280,6 +280,10 @@ class NodeServerTest {
     @Test
     void shouldRefuseOptionsWhenTheyCouldLoseOrExposeData() {
         assertRefused("dataMemoryBytes(256) must be", NodeServer.builder().dataMemoryBytes(256));
+        assertRefused("recordCacheBytes(256) must be", NodeServer.builder().recordCacheBytes(256));
+        assertRefused(
+                "recordCacheBytes(" + Long.MAX_VALUE + ") must be at most",
+                NodeServer.builder().recordCacheBytes(Long.MAX_VALUE));
         assertRefused(
                 "maxMemoryBytes(2) must be 1048576 or more",
                 NodeServer.builder().maxMemoryBytes(2));

@@ -200,6 +200,26 @@ public interface StorageEngine extends AutoCloseable {
     }
 
     /**
+     * How full the cache of an engine on disk is.
+     *
+     * @return 0 to 1; NaN by default, for an engine without a cache
+     * @since 0.10.0
+     */
+    default double cacheFill() {
+        return Double.NaN;
+    }
+
+    /**
+     * How many reads the cache of an engine on disk could not answer.
+     *
+     * @return the count since the start; 0 by default
+     * @since 0.10.0
+     */
+    default long cacheMissCount() {
+        return 0;
+    }
+
+    /**
      * How many of the {@link #entryCount} records are tombstones, the promises of atomic keys included. Does not block.
      *
      * @return the count; -1 if the engine has not counted them

@@ -25,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -398,6 +399,11 @@ public final class StorageNode implements AutoCloseable {
 
     /** {@return the node's metrics} */
     public List<NodeMeter> meters() {
+        return Stream.concat(metersOfStore().stream(), metersOfMember().stream())
+                .toList();
+    }
+
+    private List<NodeMeter> metersOfStore() {
         return List.of(
                 NodeMeter.gauge("quorate.node.keys", null, "Keys held, tombstones included.", engine::entryCount),
                 NodeMeter.gauge(
@@ -421,6 +427,15 @@ public final class StorageNode implements AutoCloseable {
                         "Tombstones, the promises of atomic keys included; NaN if unknown.",
                         () -> SpaceFigures.orNaN(space().deadCount())),
                 NodeMeter.gauge(
+                        "quorate.node.cache.fill",
+                        null,
+                        "Share of its limit to which the record cache has grown; at 1, it drops records. NaN without --data.",
+                        engine::cacheFill),
+                NodeMeter.counter(
+                        "quorate.node.cache.misses",
+                        "Reads that the record cache could not answer.",
+                        engine::cacheMissCount),
+                NodeMeter.gauge(
                         "quorate.node.stalled",
                         null,
                         "1 while the store gets no work done, since its disk hangs or has failed, else 0.",
@@ -429,7 +444,11 @@ public final class StorageNode implements AutoCloseable {
                         "quorate.node.damaged",
                         null,
                         "1 if the store has met a damaged record or block, else 0.",
-                        () -> condition().isDamaged() ? 1 : 0),
+                        () -> condition().isDamaged() ? 1 : 0));
+    }
+
+    private List<NodeMeter> metersOfMember() {
+        return List.of(
                 NodeMeter.gauge(
                         "quorate.node.repair.age",
                         "seconds",

@@ -107,6 +107,16 @@ public abstract class ForwardingEngine implements StorageEngine {
     }
 
     @Override
+    public double cacheFill() {
+        return delegate.cacheFill();
+    }
+
+    @Override
+    public long cacheMissCount() {
+        return delegate.cacheMissCount();
+    }
+
+    @Override
     public long tombstoneCount() {
         return delegate.tombstoneCount();
     }

@@ -238,8 +238,12 @@ public final class NodeCommand implements Callable<Integer> {
             DataOptions.engines();
             builder.data(folder)
                     .sync(data.mode())
-                    .dataMemoryBytes(data.memoryBytes())
+                    .recordCacheBytes(data.recordCacheBytes())
                     .allowDataLoss(data.allowsDataLoss());
+            final Long memoryBytes = data.memoryBytes();
+            if (memoryBytes != null) {
+                builder.dataMemoryBytes(memoryBytes);
+            }
         }
         if (metricsListen != null) {
             requireMetricsJar();

@@ -135,6 +135,8 @@ public final class LocalNodes implements AutoCloseable {
             command.addAll(List.of("node", "--listen", addresses.get(i), "--peers", peers, "--stop-with-input"));
             command.addAll(nodeOptions);
             if (data != null) {
+                // Their JVMs size their heaps as if each had the machine to itself.
+                command.add("--nodes-on-machine=" + ports.size());
                 command.add("--data");
                 command.add(folderOf(data, ports.get(i)).toString());
             }

@@ -47,7 +47,7 @@ class GrpcSpaceTest {
             assertEquals(
                     isKnown ? 0 : 3,
                     node.meters().stream()
-                            .filter(meter -> !meter.name().equals("quorate.node.repair.age"))
+                            .filter(meter -> !meter.name().matches("quorate.node.(repair.age|cache.fill)"))
                             .filter(meter -> Double.isNaN(meter.value().getAsDouble()))
                             .count());
         }

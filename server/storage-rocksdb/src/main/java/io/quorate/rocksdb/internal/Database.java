@@ -76,7 +76,12 @@ final class Database implements AutoCloseable {
         READ_ONLY
     }
 
-    private Database(final Path folder, final Access access, final long memoryBytes, final long freeBytes)
+    private Database(
+            final Path folder,
+            final Access access,
+            final long memoryBytes,
+            final long blockCacheBytes,
+            final long freeBytes)
             throws RocksDBException {
         boolean ok = false;
         logs = new LogSync(folder);
@@ -92,7 +97,7 @@ final class Database implements AutoCloseable {
             uncached = own(new ReadOptions().setFillCache(false));
             synced = own(new WriteOptions().setSync(true));
             unsynced = own(new WriteOptions());
-            final Options options = options(access);
+            final Options options = options(access, blockCacheBytes);
             db = own(
                     access == Access.READ_ONLY
                             ? RocksDB.openReadOnly(options, folder.toString())
@@ -109,18 +114,22 @@ final class Database implements AutoCloseable {
     /** Opens or creates a database. */
     static Database open(final Path folder, final Access access, final long memoryBytes)
             throws IOException, RocksDBException {
-        return open(folder, access, memoryBytes, folder.toFile().getUsableSpace());
+        return open(folder, access, memoryBytes, memoryBytes, folder.toFile().getUsableSpace());
     }
 
-    static Database open(final Path folder, final Access access, final long memoryBytes, final long freeBytes)
+    static Database open(
+            final Path folder,
+            final Access access,
+            final long memoryBytes,
+            final long blockCacheBytes,
+            final long freeBytes)
             throws IOException, RocksDBException {
         NativeLibrary.load(folder);
-        return new Database(folder, access, memoryBytes, freeBytes);
+        return new Database(folder, access, memoryBytes, blockCacheBytes, freeBytes);
     }
 
-    private Options options(final Access access) {
-        // The cache is charged for everything else, so that memoryBytes bounds the whole.
-        final long blockCacheBytes = memoryBytes - CacheSize.of(memoryBytes).bytesFromBlockCache();
+    private Options options(final Access access, final long blockCacheBytes) {
+        // The cache is charged for everything else, so its size bounds the whole.
         final Cache cache = own(new LRUCache(blockCacheBytes, DEFAULT_SHARDS, false, HIGH_PRIORITY_SHARE));
         final BlockBasedTableConfig table = new BlockBasedTableConfig()
                 .setBlockCache(cache)

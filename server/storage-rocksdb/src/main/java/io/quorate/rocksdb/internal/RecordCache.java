@@ -1,9 +1,8 @@
 package io.quorate.rocksdb.internal;
 
 import io.quorate.node.NodeReply;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
+import java.util.function.IntFunction;
 
 /**
  * The records that were read or written last, and the keys that were found absent. It spares reads and stores their search in RocksDB.
@@ -18,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  *       and no write has begun since.
  * </ul>
  *
- * <p>A key belongs to one segment. Its records lie in a ring, each behind two lengths and its key, and new ones overwrite the oldest. A record
- * that is no longer than its key's last one takes that place instead, so that keys which are often written do not push the others out.
+ * <p>A key belongs to one {@link CacheSegment}, which grows on demand.
  *
- * <p><b>Threads.</b> Thread-safe, by a lock for each segment. <b>Allocation.</b> None.
+ * <p><b>Threads.</b> Thread-safe, by a lock for each segment. <b>Allocation.</b> Only the pages by which it grows.
  */
 final class RecordCache {
     /** What {@link #show} returns instead of a stamp. */
@@ -31,12 +29,7 @@ final class RecordCache {
     static final int MAX_ENTRY_BYTES = 16 << 10;
 
     private static final int SEGMENTS = 32;
-    private static final int HEADER_BYTES = 2 * Integer.BYTES;
-    private static final int CACHE_LINE_BYTES = 64;
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
-
-    /** A bucket has two entries, each a hash and a start. */
-    private static final int WORDS_PER_BUCKET = 4;
 
     /** Keys share stamps, so the write of one key also keeps a few others from being filled. */
     private static final int STAMPS_PER_SEGMENT = 256;
@@ -44,25 +37,19 @@ final class RecordCache {
     /** The upper half of a stamp counts the writes that have begun, and the lower half those in flight. */
     private static final long ONE_BEGUN = 1L << Integer.SIZE;
 
-    // One array each for all segments, since the garbage collector does not copy large arrays.
-    private final byte[] rings;
-    private final ByteBuffer view;
-    private final long[] index;
-
-    private final int ringBytes;
-    private final int indexWords;
     private final Segment[] segments = new Segment[SEGMENTS];
 
     @SuppressWarnings("unused") // keeps the compiler from dropping the loads
     private int prefetched;
 
-    RecordCache(final CacheSize size) {
-        rings = new byte[size.ringBytes()];
-        view = ByteBuffer.wrap(rings);
-        index = new long[size.indexWords()];
-        ringBytes = rings.length / SEGMENTS;
-        indexWords = index.length / SEGMENTS;
-        Arrays.setAll(segments, Segment::new);
+    RecordCache(final long maxBytes) {
+        this(maxBytes, byte[]::new);
+    }
+
+    RecordCache(final long maxBytes, final IntFunction<byte[]> allocator) {
+        final CachePages pages = new CachePages(maxBytes, allocator);
+        final int pagesPerSegment = Math.toIntExact(maxBytes / SEGMENTS / CachePages.BYTES);
+        Arrays.setAll(segments, number -> new Segment(new CacheSegment(pages, pagesPerSegment)));
     }
 
     /** The two records of an atomic key have one token, and differ in the last byte of their names. */
@@ -76,8 +63,9 @@ final class RecordCache {
     long show(final long hash, final byte[] key, final int keyLength, final NodeReply reply, final boolean wantValue) {
         final Segment segment = segmentOf(hash);
         synchronized (segment) {
-            final StoredRecord found = segment.find(hash, key, keyLength);
+            final StoredRecord found = segment.records.find(hash, key, keyLength);
             if (found == null) {
+                segment.missCount++;
                 return segment.stamps[stampOf(hash)];
             }
             found.showIn(reply, wantValue);
@@ -85,15 +73,25 @@ final class RecordCache {
         }
     }
 
-    /** Adds what RocksDB has shown for a key after {@link #show} returned the stamp. */
-    void fill(final long hash, final long stamp, final byte[] key, final int keyLength, final StoredRecord record) {
+    /**
+     * Adds what RocksDB has shown for a key after {@link #show} returned the stamp.
+     *
+     * @param wantValue false for the read of a version, which even a full cache takes at once: the committer usually needs that record next
+     */
+    void fill(
+            final long hash,
+            final long stamp,
+            final byte[] key,
+            final int keyLength,
+            final StoredRecord record,
+            final boolean wantValue) {
         if ((int) stamp != 0 || !fits(keyLength, record)) {
             return;
         }
         final Segment segment = segmentOf(hash);
         synchronized (segment) {
-            if (segment.stamps[stampOf(hash)] == stamp) {
-                segment.add(hash, key, keyLength, record);
+            if (segment.stamps[stampOf(hash)] == stamp && (!wantValue || segment.records.admits(hash))) {
+                segment.records.add(hash, key, keyLength, record);
             }
         }
     }
@@ -107,7 +105,7 @@ final class RecordCache {
     int copy(final long hash, final byte[] key, final int keyLength, final byte[] to) {
         final Segment segment = segmentOf(hash);
         synchronized (segment) {
-            final StoredRecord found = segment.find(hash, key, keyLength);
+            final StoredRecord found = segment.records.find(hash, key, keyLength);
             if (found == null) {
                 return -1;
             }
@@ -121,7 +119,7 @@ final class RecordCache {
         final Segment segment = segmentOf(hash);
         synchronized (segment) {
             segment.stamps[stampOf(hash)] += ONE_BEGUN + 1;
-            segment.evict(hash);
+            segment.records.evict(hash);
         }
     }
 
@@ -131,7 +129,7 @@ final class RecordCache {
         synchronized (segment) {
             segment.stamps[stampOf(hash)]--;
             if (fits(keyLength, record)) {
-                segment.add(hash, key, keyLength, record);
+                segment.records.add(hash, key, keyLength, record);
             }
         }
     }
@@ -145,9 +143,29 @@ final class RecordCache {
 
     /** Touches what {@link #copy} will read. In a loop of its own, the cache misses of many keys overlap. It needs no lock: nothing uses the result. */
     void prefetch(final long hash) {
-        final Segment segment = segmentOf(hash);
-        final long start = segment.startOf(hash);
-        prefetched += rings[segment.offsetOf(start)] + rings[segment.offsetOf(start + CACHE_LINE_BYTES)];
+        prefetched += segmentOf(hash).records.prefetch(hash);
+    }
+
+    /** The share of its limit that it has taken. At 1, every segment overwrites records. */
+    double fillLevel() {
+        double sum = 0;
+        for (final Segment segment : segments) {
+            synchronized (segment) {
+                sum += segment.records.fill();
+            }
+        }
+        return sum / SEGMENTS;
+    }
+
+    /** How often {@link #show} did not have the key. */
+    long missCount() {
+        long sum = 0;
+        for (final Segment segment : segments) {
+            synchronized (segment) {
+                sum += segment.missCount;
+            }
+        }
+        return sum;
     }
 
     private static boolean fits(final int keyLength, final StoredRecord record) {
@@ -162,88 +180,14 @@ final class RecordCache {
         return (int) (hash >>> Byte.SIZE) & (STAMPS_PER_SEGMENT - 1);
     }
 
-    /** A part of the rings and of the index. The caller holds its lock. */
-    private final class Segment {
-        private final int ringAt;
-        private final int indexAt;
+    /** What one lock guards. */
+    private static final class Segment {
+        private final CacheSegment records;
         private final long[] stamps = new long[STAMPS_PER_SEGMENT];
-        private final StoredRecord found = new StoredRecord();
+        private long missCount;
 
-        /** Counts all bytes that were ever added, as do the starts in the index. It begins so high that a start of 0 is overwritten. */
-        private long end = 2L * ringBytes;
-
-        Segment(final int number) {
-            ringAt = number * ringBytes;
-            indexAt = number * indexWords;
-        }
-
-        @Nullable
-        StoredRecord find(final long hash, final byte[] key, final int keyLength) {
-            final long start = startOf(hash);
-            final int at = offsetOf(start);
-            if (!isIntact(start) || view.getInt(at) != keyLength) {
-                return null;
-            }
-            final int recordAt = at + HEADER_BYTES + keyLength;
-            return Arrays.equals(rings, at + HEADER_BYTES, recordAt, key, 0, keyLength)
-                    ? found.pointTo(view, recordAt, view.getInt(at + Integer.BYTES))
-                    : null;
-        }
-
-        /** A negative start is no entry, but remembers its place. */
-        void evict(final long hash) {
-            final int entry = entryOf(hash);
-            if (index[entry] == hash) {
-                index[entry + 1] = -Math.abs(index[entry + 1]);
-            }
-        }
-
-        void add(final long hash, final byte[] key, final int keyLength, final StoredRecord record) {
-            final int length = HEADER_BYTES + keyLength + record.length();
-            final int entry = entryOf(hash);
-            final long last = index[entry] == hash ? Math.abs(index[entry + 1]) : 0;
-            final long start = isIntact(last) && length <= lengthAt(offsetOf(last)) ? last : append(length);
-            index[entry] = hash;
-            index[entry + 1] = start;
-            final int at = offsetOf(start);
-            view.putInt(at, keyLength).putInt(at + Integer.BYTES, record.length());
-            System.arraycopy(key, 0, rings, at + HEADER_BYTES, keyLength);
-            record.copyTo(rings, at + HEADER_BYTES + keyLength);
-        }
-
-        /** Returns the start of so many bytes, which do not reach over the ring's end. */
-        private long append(final int length) {
-            final int left = ringAt + ringBytes - offsetOf(end);
-            final long start = length > left ? end + left : end;
-            end = start + length;
-            return start;
-        }
-
-        private boolean isIntact(final long start) {
-            return end - start <= ringBytes;
-        }
-
-        private int lengthAt(final int at) {
-            return HEADER_BYTES + view.getInt(at) + view.getInt(at + Integer.BYTES);
-        }
-
-        long startOf(final long hash) {
-            final int entry = entryOf(hash);
-            return index[entry] == hash ? index[entry + 1] : 0;
-        }
-
-        /** The entry of the hash, or else the older one of its bucket. So a hash has at most one entry that is in use. */
-        private int entryOf(final long hash) {
-            final int first = indexAt + (((int) (hash >>> Byte.SIZE) * WORDS_PER_BUCKET) & (indexWords - 1));
-            final int second = first + 2;
-            if (index[first] == hash) {
-                return first;
-            }
-            return index[second] == hash || index[second + 1] < index[first + 1] ? second : first;
-        }
-
-        int offsetOf(final long position) {
-            return ringAt + ((int) position & (ringBytes - 1));
+        Segment(final CacheSegment records) {
+            this.records = records;
         }
     }
 }

@@ -96,7 +96,7 @@ final class RocksEngine implements StorageEngine {
                 new ArrayBlockingQueue<>(DISK_READS_WAITING),
                 threads("quorate-disk-read"));
         diskReaders.allowCoreThreadTimeOut(true);
-        this.cache = new RecordCache(CacheSize.of(options.memoryBytes()));
+        this.cache = new RecordCache(options.recordCacheBytes());
         this.committer = new Committer(
                 database,
                 new LogPadding(folder.database(), watch, allocator),
@@ -200,7 +200,7 @@ final class RocksEngine implements StorageEngine {
                 if (found == null) {
                     needsDisk = true;
                 } else {
-                    cache.fill(RecordCache.hashOf(token, key, length), stamp, key, length, found);
+                    cache.fill(RecordCache.hashOf(token, key, length), stamp, key, length, found, wantValue);
                     found.showIn(reply, wantValue);
                 }
             } catch (final RocksDBException | DamagedRecordException e) {
@@ -217,10 +217,6 @@ final class RocksEngine implements StorageEngine {
         }
     }
 
-    /**
-     * A get does not fill the cache, so keys that are read once push no others out. The next read of the key finds its block in memory, and does.
-     * The read of a version fills it, since the committer usually needs that record next.
-     */
     private void readFromDisk(
             final long token, final byte[] key, final long stamp, final boolean wantValue, final NodeReply reply) {
         try {
@@ -245,9 +241,7 @@ final class RocksEngine implements StorageEngine {
         try {
             final Lookup lookup = lookups.take();
             final StoredRecord found = lookup.aimAt(token, key, key.length).read(database.db(), database.everywhere());
-            if (!wantValue) {
-                cache.fill(RecordCache.hashOf(token, key, key.length), stamp, key, key.length, found);
-            }
+            cache.fill(RecordCache.hashOf(token, key, key.length), stamp, key, key.length, found, wantValue);
             found.showIn(reply, wantValue);
             lookups.giveBack(lookup);
         } catch (final RocksDBException | DamagedRecordException e) {
@@ -352,6 +346,16 @@ final class RocksEngine implements StorageEngine {
         final String failure = committer.failure();
         final String refusal = failure != null ? "it has stopped, because " + failure : space.blockage();
         return new StoreCondition(refusal != null ? refusal : stalls.stall(), damages.damage());
+    }
+
+    @Override
+    public double cacheFill() {
+        return cache.fillLevel();
+    }
+
+    @Override
+    public long cacheMissCount() {
+        return cache.missCount();
     }
 
     @Override

@@ -45,7 +45,7 @@ public final class RocksEngines implements DiskEngines {
         boolean ok = false;
         try {
             final LongSupplier freeBytes = gauges.apply(folder);
-            database = opened.openDatabase(config, options.memoryBytes(), freeBytes);
+            database = opened.openDatabase(config, options, freeBytes);
             final StoreSummary summary =
                     opened.countBoot(database, options.sync().equals(SyncMode.ALWAYS));
             final RocksEngine engine = new RocksEngine(

@@ -1,5 +1,6 @@
 package io.quorate.rocksdb.internal;
 
+import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.internal.ServedEpoch;
 import io.quorate.node.internal.StoreRefusedException;
@@ -160,7 +161,7 @@ final class StoreFolder implements AutoCloseable {
     }
 
     /** Opens the database, or creates it in a new store. */
-    Database openDatabase(final NodeConfig config, final long memoryBytes, final LongSupplier freeBytes)
+    Database openDatabase(final NodeConfig config, final DiskOptions options, final LongSupplier freeBytes)
             throws IOException {
         final Path database = path.resolve(DATABASE);
         if (isNew) {
@@ -168,7 +169,7 @@ final class StoreFolder implements AutoCloseable {
             deleteAll(database);
             OwnerOnly.createFolder(database);
         } else {
-            try (StoreProof proof = prove(memoryBytes)) {
+            try (StoreProof proof = prove(options.memoryBytes())) {
                 deadReservedKeys = ReservedKeys.requireDeleted(this, proof.requireWhole(), config);
                 proof.cutOffTornEdit();
             }
@@ -178,7 +179,11 @@ final class StoreFolder implements AutoCloseable {
         final Database.Access existing = damageMark().isSet() ? Database.Access.OPEN_DAMAGED : Database.Access.OPEN;
         try {
             return Database.open(
-                    database, isNew ? Database.Access.CREATE : existing, memoryBytes, freeBytes.getAsLong());
+                    database,
+                    isNew ? Database.Access.CREATE : existing,
+                    options.memoryBytes(),
+                    options.blockCacheBytes(),
+                    freeBytes.getAsLong());
         } catch (final RocksDBException e) {
             throw StoreErrors.cannotUse(path, e);
         }

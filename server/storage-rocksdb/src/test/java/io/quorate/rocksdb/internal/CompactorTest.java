@@ -49,7 +49,7 @@ class CompactorTest {
     @BeforeEach
     void open() throws Exception {
         folder = Files.createDirectory(temp.resolve("db"));
-        database = Database.open(folder, Database.Access.CREATE, MEMORY_BYTES, freeBytes);
+        database = Database.open(folder, Database.Access.CREATE, MEMORY_BYTES, MEMORY_BYTES, freeBytes);
         database.db().put(Stores.bytes("k"), Stores.bytes("old"));
         database.flush();
         database.db().put(Stores.bytes("k"), Stores.bytes("new"));

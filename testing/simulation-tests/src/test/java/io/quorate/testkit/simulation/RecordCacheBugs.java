@@ -17,6 +17,8 @@ final class RecordCacheBugs {
     private static final Check ORDER =
             script(RecordCacheStressTest.class, "shouldShowAnEarlierWriteWhenALaterOneIsVisible");
 
+    private static final Check GROWTH = script(RecordCacheStressTest.class, "shouldShowNoDroppedKeyWhenTheCacheGrows");
+
     /** Some bugs show only if a thread pauses at the right place, which the scheduler alone does not cause in every run. */
     private static final String PAUSE = "java.util.concurrent.locks.LockSupport.parkNanos(2_000_000);";
 
@@ -27,7 +29,7 @@ final class RecordCacheBugs {
             bug(
                     "ENTRY_OUTLASTS_A_WRITE",
                     READS,
-                    in("RecordCache", "segment.evict(hash);", ""),
+                    in("RecordCache", "segment.records.evict(hash);", ""),
                     in("RecordCache", END_OF_WRITE, END_OF_WRITE + PAUSE)),
             bug(
                     "ENTRY_BEFORE_THE_SYNC",
@@ -49,16 +51,24 @@ final class RecordCacheBugs {
             bug(
                     "ORDER_OF_TWO_KEYS_LOST",
                     ORDER,
-                    in("RecordCache", "segment.evict(hash);", ""),
+                    in("RecordCache", "segment.records.evict(hash);", ""),
                     in("RecordCache", END_OF_WRITE, END_OF_WRITE + PAUSE)),
+            bug(
+                    "EVICTED_ENTRY_RETURNS_WITH_GROWTH",
+                    GROWTH,
+                    in(
+                            "CacheSegment",
+                            "setEntry(to, to.at() + offset, hash, startAt(from, entry));",
+                            "setEntry(to, to.at() + offset, hash, Math.abs(startAt(from, entry)));")),
+            bug("PLACE_REUSED_FOR_A_LONGER_RECORD", READS, in("CacheSegment", "&& length <= placeLengthOf(last)", "")),
             bug(
                     "ABSENCE_OUTLASTS_A_WRITE",
                     RIVALS,
-                    in("RecordCache", "segment.evict(hash);", ""),
+                    in("RecordCache", "segment.records.evict(hash);", ""),
                     in(
                             "RecordCache",
                             "segment.stamps[stampOf(hash)]--; if (fits(keyLength, record)) {",
-                            "segment.stamps[stampOf(hash)]--; final StoredRecord old = segment.find(hash, key, keyLength);"
+                            "segment.stamps[stampOf(hash)]--; final StoredRecord old = segment.records.find(hash, key, keyLength);"
                                     + " if (fits(keyLength, record) && (old == null || old.isThere())) {")));
 
     private RecordCacheBugs() {}

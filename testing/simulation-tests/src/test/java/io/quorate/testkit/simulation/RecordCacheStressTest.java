@@ -63,6 +63,7 @@ final class RecordCacheStressTest {
 
     private final AtomicLongArray known = new AtomicLongArray(HOT_KEYS);
 
+    private long cacheBytes = DiskOptions.LEAST_RECORD_CACHE_BYTES;
     private StorageEngine engine;
     private StorageNode node;
 
@@ -97,7 +98,7 @@ final class RecordCacheStressTest {
         race(List.of(rivals), List.of(reader, reader));
     }
 
-    /** A scan passes the cache by, so it sees the later write first. The earlier key is in the cache as absent. */
+    /** A scan passes the cache by, so it sees the later write first. The read of its version puts the earlier key into the cache as absent. */
     @Test
     void shouldShowAnEarlierWriteWhenALaterOneIsVisible() throws Exception {
         final AtomicInteger round = new AtomicInteger();
@@ -105,7 +106,7 @@ final class RecordCacheStressTest {
             for (int pair = 0; pair < ROUNDS; pair = round.incrementAndGet()) {
                 assertEquals(
                         ReplicaReply.ABSENT,
-                        await(send(TestRequest.read(key(2 * pair)))).result());
+                        await(send(TestRequest.readVersion(key(2 * pair)))).result());
                 engine.beginFrame();
                 final CompletableFuture<TestReply> both =
                         send(store(2 * pair, 1)).thenCombine(send(store(2 * pair + 1, 1)), (first, last) -> last);
@@ -120,6 +121,30 @@ final class RecordCacheStressTest {
             }
         };
         race(List.of(writer), List.of(reader, reader));
+    }
+
+    /** New keys make rings and indexes grow, while hot keys are written and dropped. The keys dropped at first are not written again. */
+    @Test
+    void shouldShowNoDroppedKeyWhenTheCacheGrows() throws Exception {
+        cacheBytes = 64 << 20;
+        final int first = 100;
+        final int dropped = 50;
+        final Consumer<Random> grower = random -> {
+            for (int key = first; key < first + dropped; key++) {
+                await(send(store(key, 1)));
+                final CompletableFuture<TestReply> answer = new CompletableFuture<>();
+                Nodes.partsOf(node).forget(new PeerEntry(key(key), false, 1, 1, new byte[0]), sinkOf(answer));
+                await(answer);
+            }
+            for (int key = first + 200_000; key >= first; key--) {
+                assertEquals(
+                        ReplicaReply.ABSENT,
+                        await(send(TestRequest.read(key(key)))).result(),
+                        "seed " + seed);
+            }
+        };
+        final Consumer<Random> reader = random -> readAndCheck(random.nextInt(2));
+        race(List.of(grower, random -> writeSteps(0), random -> writeSteps(1)), List.of(reader));
     }
 
     private CompletableFuture<TestReply> writeThenRead(final int written, final int read) {
@@ -190,7 +215,8 @@ final class RecordCacheStressTest {
     private void race(final List<Consumer<Random>> writers, final List<Consumer<Random>> repeated) throws Exception {
         System.out.println("seed " + seed);
         final Path folder = Files.createTempDirectory("quorate-cache-stress");
-        final DiskOptions options = new DiskOptions(SyncMode.ALWAYS, DiskOptions.LEAST_MEMORY_BYTES, why -> {});
+        final DiskOptions options =
+                new DiskOptions(SyncMode.ALWAYS, DiskOptions.LEAST_MEMORY_BYTES, why -> {}).withRecordCache(cacheBytes);
         engine = new RocksEngines().open(folder.resolve("data"), CONFIG, options, new FakeEnv());
         node = new StorageNode(CONFIG, engine, new FakeEnv());
         try {
@@ -200,8 +226,10 @@ final class RecordCacheStressTest {
             final List<Consumer<Random>> others = new ArrayList<>(repeated);
             others.add(random -> {
                 final int cold = 1 + random.nextInt(COLD_KEYS);
-                assertEquals(
-                        cold, await(send(TestRequest.readVersion(key(-cold)))).timestamp(), "seed " + seed);
+                // A full cache takes these two kinds of reads by different rules.
+                final TestRequest read =
+                        random.nextBoolean() ? TestRequest.readVersion(key(-cold)) : TestRequest.read(key(-cold));
+                assertEquals(cold, await(send(read)).timestamp(), "seed " + seed);
             });
             run(writers, others);
         } finally {

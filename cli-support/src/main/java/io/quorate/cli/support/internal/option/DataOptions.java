@@ -29,6 +29,12 @@ public final class DataOptions {
 
     private static final String INTERVAL = "interval:";
 
+    /** That of a node in memory, less what a node on disk needs for the values that it has read or replaced. */
+    private static final int RECORD_CACHE_HEAP_PERCENT = 40;
+
+    /** The bounds of messages do not shrink with the heap. */
+    private static final long HEAP_FOR_REQUESTS_BYTES = 80L << 20;
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
@@ -62,8 +68,12 @@ public final class DataOptions {
             names = "--data-memory",
             paramLabel = "BYTES",
             converter = Numbers.Bytes.class,
-            description = "Memory for caches and write buffers, mostly outside the heap (default: 268M).")
+            description =
+                    "Most memory for all caches and write buffers (default: 268M outside the heap, and up to 40%% of the heap for records).")
     private @Nullable Double memory;
+
+    @Option(names = "--nodes-on-machine", hidden = true, description = "How many nodes a parent process has started.")
+    private int nodesOnMachine = 1;
 
     @Option(
             names = "--allow-data-loss",
@@ -149,11 +159,11 @@ public final class DataOptions {
         throw new UsageError(spec, "--sync=" + text + " is unknown: use always, interval:50ms or none");
     }
 
-    /** The memory for caches and write buffers; a usage error if it is too little. */
-    public long memoryBytes() {
+    /** The bound of all caches and write buffers, or null if none is given; a usage error if it is too little. */
+    public @Nullable Long memoryBytes() {
         final Double bytes = memory;
         if (bytes == null) {
-            return DiskOptions.DEFAULT_MEMORY_BYTES;
+            return null;
         }
         if (bytes < DiskOptions.LEAST_MEMORY_BYTES) {
             throw new UsageError(
@@ -161,5 +171,16 @@ public final class DataOptions {
                     "--data-memory=" + Numbers.text(bytes) + " must be " + DiskOptions.LEAST_MEMORY_BYTES + " or more");
         }
         return bytes.longValue();
+    }
+
+    /** The limit of the record cache, for a node that has its JVM to itself. */
+    public long recordCacheBytes() {
+        return recordCacheBytes(Runtime.getRuntime().maxMemory(), nodesOnMachine);
+    }
+
+    static long recordCacheBytes(final long heapBytes, final int nodeCount) {
+        final long share =
+                Math.min(heapBytes / 100 * RECORD_CACHE_HEAP_PERCENT, (heapBytes - HEAP_FOR_REQUESTS_BYTES) / 2);
+        return Math.max(DiskOptions.LEAST_RECORD_CACHE_BYTES, share / Math.max(1, nodeCount));
     }
 }

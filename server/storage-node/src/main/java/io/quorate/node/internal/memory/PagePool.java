@@ -17,20 +17,13 @@ final class PagePool {
     static final int PAGE_BYTES = 1 << PAGE_SHIFT;
 
     /** A page's number is that of its slab, followed by so many bits for its position there. */
-    private static final int POSITION_BITS = 13;
-
-    private static final int G1_REGIONS = 2_048;
-    private static final long SMALLEST_G1_REGION_BYTES = 1 << 20;
-
-    /** A new slab adds at most this share to the pool, so a small store stays small. */
-    private static final int GROWTH_SHARE = 2;
+    private static final int POSITION_BITS = Integer.numberOfTrailingZeros(Slabs.MAX_BYTES / PAGE_BYTES);
 
     private static final int CACHE_LINE_BYTES = 64;
-    private static final int LIMIT_SHARE = 32;
     private static final int NONE = -1;
     private static final byte[] RELEASED = {};
 
-    private final long largestSlabBytes;
+    private final long maxBytes;
     private final List<IntArrayList> freePages = new ArrayList<>();
     private final BitSet hasFreePages = new BitSet();
 
@@ -42,11 +35,7 @@ final class PagePool {
     private int emptySlab = NONE;
 
     PagePool(final long maxBytes) {
-        // G1 never copies an array that fills a region, and wastes nothing beside it. This is how it sizes regions.
-        final long regionBytes = Long.highestOneBit(2 * (Runtime.getRuntime().maxMemory() / G1_REGIONS) - 1);
-        this.largestSlabBytes = Math.min(
-                maxBytes / LIMIT_SHARE,
-                Math.min(Math.max(regionBytes, SMALLEST_G1_REGION_BYTES), PAGE_BYTES << POSITION_BITS));
+        this.maxBytes = maxBytes;
     }
 
     /** For a page that is no longer the caller's, this may be another array, or an empty one. */
@@ -138,9 +127,7 @@ final class PagePool {
         while (slab < slabs.length && slabs[slab].length > 0) {
             slab++;
         }
-        final long wantedBytes = Long.highestOneBit(Math.min(slabBytes / GROWTH_SHARE, largestSlabBytes));
-        // One page less than a power of two leaves space for the array's header.
-        final int pages = Math.max(1, (int) (wantedBytes >> PAGE_SHIFT) - 1);
+        final int pages = Slabs.nextBytes(slabBytes, maxBytes, PAGE_BYTES) >> PAGE_SHIFT;
         if (slab == slabs.length) {
             final byte[][] more = Arrays.copyOf(slabs, 2 * slab);
             Arrays.fill(more, slab, more.length, RELEASED);

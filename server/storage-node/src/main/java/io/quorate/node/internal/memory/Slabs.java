@@ -1,0 +1,30 @@
+package io.quorate.node.internal.memory;
+
+/** Sizes the large arrays from which stores and caches cut their pages, so that the garbage collector need not copy them. */
+public final class Slabs {
+    /** No slab is larger. */
+    static final int MAX_BYTES = 32 << 20;
+
+    private static final int G1_REGIONS = 2_048;
+    private static final long SMALLEST_G1_REGION_BYTES = 1 << 20;
+
+    /** G1 never copies an array that fills a region, and wastes nothing beside it. This is how it sizes regions. */
+    private static final long REGION_BYTES = Math.max(
+            SMALLEST_G1_REGION_BYTES,
+            Long.highestOneBit(2 * (Runtime.getRuntime().maxMemory() / G1_REGIONS) - 1));
+
+    /** A new slab adds at most this share to those before it, so a small store stays small. */
+    private static final int GROWTH_SHARE = 2;
+
+    private static final int LIMIT_SHARE = 32;
+
+    private Slabs() {}
+
+    /** The length of the next slab, in whole pages, for an owner that has so many bytes of slabs and may have {@code maxBytes}. */
+    public static int nextBytes(final long presentBytes, final long maxBytes, final int pageBytes) {
+        final long largestBytes = Math.min(maxBytes / LIMIT_SHARE, Math.min(REGION_BYTES, MAX_BYTES));
+        final long wantedBytes = Long.highestOneBit(Math.min(presentBytes / GROWTH_SHARE, largestBytes));
+        // One page less than a power of two leaves space for the array's header.
+        return Math.max(1, (int) (wantedBytes / pageBytes) - 1) * pageBytes;
+    }
+}
