@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.internal.memory.KeyBatch;
+import io.quorate.node.internal.memory.Prefetcher;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.RequestValidator;
 import java.nio.ByteBuffer;
@@ -66,6 +67,11 @@ public final class NodeFrame {
         return engine instanceof MemoryEngine;
     }
 
+    /** {@return whether it pays to {@linkplain #announce announce} requests} */
+    public boolean prefetches() {
+        return answersAtOnce() || engine instanceof Prefetcher;
+    }
+
     /** Begins a run of requests. {@link #end} must follow before the thread does other work. */
     public void begin() {
         wallMs = node.wallMs();
@@ -88,6 +94,10 @@ public final class NodeFrame {
      * @param request its key lies in the buffer of {@link #announceFrom}
      */
     public void announce(final ReplicaRequest request) {
+        if (!answersAtOnce() && ReplicaRequest.mayWrite(request)) {
+            // Another thread looks it up, perhaps on another processor.
+            return;
+        }
         if (ReplicaRequest.isAtomic(request.kind())) {
             keys.addAtomic(request.keyOffset(), request.keyLength());
         } else {
@@ -99,6 +109,8 @@ public final class NodeFrame {
     public void prefetch() {
         if (engine instanceof final MemoryEngine memory) {
             memory.prefetch(keys);
+        } else if (engine instanceof final Prefetcher cache) {
+            cache.prefetch(keys);
         }
     }
 

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> The committer's. <b>Allocation.</b> None.
  */
 final class BatchCache {
+    private static final int PREFETCHED_STORES = 64;
+
     private final RecordCache cache;
     private final byte[] key = new byte[RecordCache.MAX_ENTRY_BYTES];
     private final byte[] copy = new byte[RecordCache.MAX_ENTRY_BYTES];
@@ -16,14 +18,27 @@ final class BatchCache {
     private final StoredRecord found = new StoredRecord();
     private final StoredRecord written = new StoredRecord();
 
+    @SuppressWarnings("unused") // keeps the compiler from dropping the loads
+    private int prefetched;
+
     BatchCache(final RecordCache cache) {
         this.cache = cache;
     }
 
-    void prefetch(final StoreBatch batch) {
-        for (int store = 0; store < batch.count(); store++) {
-            cache.prefetch(batch.cacheHash(store));
+    /** The processor's cache holds only so much, so it fetches a few records whenever their turn is near. */
+    void prefetchAt(final StoreBatch batch, final int first) {
+        if (first % PREFETCHED_STORES != 0) {
+            return;
         }
+        final int end = Math.min(batch.count(), first + PREFETCHED_STORES);
+        int sum = 0;
+        for (int store = first; store < end; store++) {
+            sum += cache.prefetchIndex(batch.cacheHash(store));
+        }
+        for (int store = first; store < end; store++) {
+            sum += cache.prefetchRecord(batch.cacheHash(store));
+        }
+        prefetched = sum;
     }
 
     /** Returns null if the cache does not have the key of the store. The result is valid until the next call. */

@@ -2,7 +2,8 @@ package io.quorate.rocksdb.internal;
 
 import io.quorate.node.internal.memory.Slabs;
 import java.nio.ByteBuffer;
-import java.util.function.IntFunction;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,47 +16,87 @@ import org.slf4j.LoggerFactory;
 final class CachePages {
     static final int SHIFT = 15;
     static final int BYTES = 1 << SHIFT;
+    static final int LONGS = BYTES / Long.BYTES;
 
     private static final Logger LOG = LoggerFactory.getLogger(CachePages.class);
 
-    /** It begins at {@code at} in its slab, and is all zeros when it is taken. */
-    record Page(ByteBuffer slab, int at) {
+    /** For records. It begins at {@code at} in its slab. */
+    record RingPage(ByteBuffer slab, int at) {
         @SuppressWarnings("ByteBufferBackingArray") // a slab wraps a whole array
         byte[] bytes() {
             return slab.array();
         }
     }
 
+    /** For an index, whose searches are far less work for the JIT compiler on a plain array. It is all zeros when it is taken. */
+    @SuppressWarnings("ArrayRecordComponent") // pages are never compared
+    record IndexPage(long[] slab, int at) {}
+
     private final long maxBytes;
-    private final IntFunction<byte[]> allocator;
-    private ByteBuffer slab = ByteBuffer.allocate(0);
-    private int nextAt;
-    private long slabBytes;
+    private final IntConsumer beforeAllocation;
+    private ByteBuffer ringSlab = ByteBuffer.allocate(0);
+    private long[] indexSlab = {};
+    private int nextRingAt;
+    private int nextIndexAt;
+    private long ringBytes;
+    private long indexBytes;
     /** Each further try could cost a full collection. */
     private boolean isHeapFull;
 
-    CachePages(final long maxBytes, final IntFunction<byte[]> allocator) {
+    /** {@code beforeAllocation} is told the bytes of each slab. */
+    CachePages(final long maxBytes, final IntConsumer beforeAllocation) {
         this.maxBytes = maxBytes;
-        this.allocator = allocator;
+        this.beforeAllocation = beforeAllocation;
+    }
+
+    @Nullable
+    RingPage tryTakeForRing() {
+        return tryTake(CachePages::cutRingPage);
+    }
+
+    @Nullable
+    IndexPage tryTakeForIndex() {
+        return tryTake(CachePages::cutIndexPage);
+    }
+
+    private RingPage cutRingPage() {
+        if (nextRingAt == ringSlab.capacity()) {
+            ringSlab = ByteBuffer.allocate(nextSlabBytes(ringBytes));
+            ringBytes += ringSlab.capacity();
+            nextRingAt = 0;
+        }
+        nextRingAt += BYTES;
+        return new RingPage(ringSlab, nextRingAt - BYTES);
+    }
+
+    private IndexPage cutIndexPage() {
+        if (nextIndexAt == indexSlab.length) {
+            indexSlab = new long[nextSlabBytes(indexBytes) / Long.BYTES];
+            indexBytes += (long) indexSlab.length * Long.BYTES;
+            nextIndexAt = 0;
+        }
+        nextIndexAt += LONGS;
+        return new IndexPage(indexSlab, nextIndexAt - LONGS);
+    }
+
+    private int nextSlabBytes(final long presentBytes) {
+        final int bytes = Slabs.nextBytes(presentBytes, maxBytes, BYTES);
+        beforeAllocation.accept(bytes);
+        return bytes;
     }
 
     /** Returns null if the heap is full. A cache that cannot grow must not fail a read or a commit. */
-    synchronized @Nullable Page tryTake() {
+    private synchronized <P> @Nullable P tryTake(final Function<CachePages, P> cut) {
         if (isHeapFull) {
             return null;
         }
         try {
-            if (nextAt == slab.capacity()) {
-                slab = ByteBuffer.wrap(allocator.apply(Slabs.nextBytes(slabBytes, maxBytes, BYTES)));
-                slabBytes += slab.capacity();
-                nextAt = 0;
-            }
-            final Page page = new Page(slab, nextAt);
-            nextAt += BYTES;
-            return page;
+            return cut.apply(this);
         } catch (final OutOfMemoryError e) {
             isHeapFull = true;
-            LOG.warn("the heap is full, so the record cache stays at {} MiB: give the JVM more heap", slabBytes >> 20);
+            LOG.warn(
+                    "the heap is full, so the record cache stays at {} MiB: give the JVM more heap",
+                    (ringBytes + indexBytes) >> 20);
             return null;
         }
     }

@@ -1,8 +1,9 @@
 package io.quorate.rocksdb.internal;
 
-import io.quorate.rocksdb.internal.CachePages.Page;
-import java.nio.ByteBuffer;
+import io.quorate.rocksdb.internal.CachePages.IndexPage;
+import io.quorate.rocksdb.internal.CachePages.RingPage;
 import java.util.Arrays;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A <em>start</em> is a record's position among all bytes that were ever added. The ring grows only before it first wraps, so growth moves no
  * record. The index doubles in place. A hash has at most one entry, which may hold a start whose record is overwritten, or a negated start.
  *
- * <p><b>Threads.</b> The caller holds the segment's lock, except for {@link #prefetch}. <b>Allocation.</b> Only its pages.
+ * <p><b>Threads.</b> The caller holds the segment's lock, except to prefetch. <b>Allocation.</b> Only its pages.
  */
 final class CacheSegment {
     /** A record lies behind its key, and three lengths: of the key, of the record, and of the whole place. */
@@ -21,22 +22,29 @@ final class CacheSegment {
     private static final int RECORD_LENGTH_AT = Short.BYTES;
     private static final int PLACE_LENGTH_AT = 2 * Short.BYTES;
 
-    /** An entry has a hash and a start. It is empty while its start is 0. */
-    private static final int ENTRY_BYTES = 2 * Long.BYTES;
+    /**
+     * An entry has a hash and a start, and is empty while its start is 0. With fewer entries in a bucket, or more of them in use, many keys would
+     * push each other out although the ring has room.
+     */
+    private static final int WAYS = 8;
 
-    /** With fewer entries in a bucket, or more of them in use, many keys would push each other out although the ring has room. */
-    private static final int BUCKET_BYTES = 8 * ENTRY_BYTES;
+    /** A bucket has all its hashes, and then their starts. */
+    private static final int BUCKET_LONGS = 2 * WAYS;
 
-    private static final int USED_ENTRIES_PER_PAGE = CachePages.BYTES / ENTRY_BYTES * 3 / 8;
+    private static final int BUCKETS_PER_PAGE = CachePages.LONGS / BUCKET_LONGS;
+    private static final int USED_ENTRIES_PER_PAGE = BUCKETS_PER_PAGE * WAYS * 3 / 8;
     private static final int NONE = -1;
     private static final int CACHE_LINE_BYTES = 64;
+
+    /** The processor fetches the rest of a longer record by itself. */
+    private static final int PREFETCHED_BYTES = 5 * CACHE_LINE_BYTES;
+
     private static final int IN_PAGE = CachePages.BYTES - 1;
 
     /** The lower bits of a hash choose the segment. */
     private static final int BUCKET_SHIFT = Byte.SIZE;
 
-    private static final int INDEX_PAGE_SHIFT =
-            BUCKET_SHIFT + Integer.numberOfTrailingZeros(CachePages.BYTES / BUCKET_BYTES);
+    private static final int INDEX_PAGE_SHIFT = BUCKET_SHIFT + Integer.numberOfTrailingZeros(BUCKETS_PER_PAGE);
 
     /** The index keeps this share of the ring even beside large records, since small ones may follow. */
     private static final int RING_PAGES_PER_INDEX_PAGE = 16;
@@ -49,15 +57,15 @@ final class CacheSegment {
 
     private final CachePages pages;
     private final int maxPages;
-    private final Page[] ring;
-    private final Page[] index;
+    private final RingPage[] ring;
+    private final IndexPage[] index;
     private final StoredRecord found = new StoredRecord();
 
     private int ringPages = 1;
     private int indexPages = 1;
     private int entryCount;
     private int turnedAway;
-    private int firstSpareAt;
+    private int firstSpareWay;
     private boolean isFull;
 
     /** No record starts below one page. */
@@ -66,14 +74,13 @@ final class CacheSegment {
     CacheSegment(final CachePages pages, final int maxPages) {
         this.pages = pages;
         this.maxPages = maxPages;
-        this.ring = new Page[maxPages];
-        this.index = new Page[maxPages];
-        ring[0] = take(pages);
-        index[0] = take(pages);
+        this.ring = new RingPage[maxPages];
+        this.index = new IndexPage[maxPages];
+        ring[0] = required(pages.tryTakeForRing());
+        index[0] = required(pages.tryTakeForIndex());
     }
 
-    private static Page take(final CachePages pages) {
-        final Page page = pages.tryTake();
+    private static <P> P required(final @Nullable P page) {
         if (page == null) {
             throw new OutOfMemoryError("no heap for the record cache");
         }
@@ -92,7 +99,7 @@ final class CacheSegment {
         if (!isIntact(start)) {
             return null;
         }
-        final Page page = ringPageOf(start);
+        final RingPage page = ringPageOf(start);
         final int at = offsetOf(page, start);
         final int recordAt = at + HEADER_BYTES + keyLength;
         return page.slab().getChar(at) == keyLength
@@ -103,10 +110,10 @@ final class CacheSegment {
 
     /** The entry remembers its place, so that a key which is often written does not push the others out. */
     void evict(final long hash) {
-        final Page page = indexPageOf(hash);
+        final IndexPage page = indexPageOf(hash);
         final int entry = entryOf(page, hash);
         if (entry != NONE) {
-            page.slab().putLong(entry + Long.BYTES, -Math.abs(startAt(page, entry)));
+            setEntry(page, entry, hash, -Math.abs(startAt(page, entry)));
         }
     }
 
@@ -115,7 +122,7 @@ final class CacheSegment {
         if (!isFull) {
             return true;
         }
-        final Page page = indexPageOf(hash);
+        final IndexPage page = indexPageOf(hash);
         if (entryOf(page, hash) != NONE) {
             return true;
         }
@@ -128,31 +135,56 @@ final class CacheSegment {
     }
 
     void add(final long hash, final byte[] key, final int keyLength, final StoredRecord record) {
-        growIndex();
         final int length = HEADER_BYTES + keyLength + record.length();
-        final Page indexPage = indexPageOf(hash);
-        final long last = Math.abs(startOf(indexPage, hash));
-        final long start = isIntact(last) && length <= placeLengthOf(last) ? last : append(length);
+        final IndexPage indexPage = indexPageOf(hash);
         final int own = entryOf(indexPage, hash);
-        final int entry = own != NONE ? own : spareEntryOf(indexPage, hash);
-        entryCount += startAt(indexPage, entry) == 0 ? 1 : 0;
-        setEntry(indexPage, entry, hash, start);
+        final long last = own == NONE ? 0 : Math.abs(startAt(indexPage, own));
+        final long start;
+        if (isIntact(last) && length <= placeLengthOf(last)) {
+            start = last;
+            setEntry(indexPage, own, hash, start);
+        } else {
+            start = place(hash, length);
+        }
 
-        final Page page = ringPageOf(start);
+        final RingPage page = ringPageOf(start);
         final int at = offsetOf(page, start);
         page.slab().putChar(at, (char) keyLength).putChar(at + RECORD_LENGTH_AT, (char) record.length());
         System.arraycopy(key, 0, page.bytes(), at + HEADER_BYTES, keyLength);
         record.copyTo(page.bytes(), at + HEADER_BYTES + keyLength);
     }
 
-    /** Loads the first bytes of a record, and returns a sum that means nothing. Without the lock, it may not see a new page yet. */
-    int prefetch(final long hash) {
-        final Page indexPage = indexPageOf(hash);
+    /** Gives a hash a new place, and returns its start. */
+    private long place(final long hash, final int length) {
+        growIndex();
+        final long start = append(length);
+        final IndexPage page = indexPageOf(hash);
+        final int own = entryOf(page, hash);
+        final int entry = own != NONE ? own : spareEntryOf(page, hash);
+        entryCount += startAt(page, entry) == 0 ? 1 : 0;
+        setEntry(page, entry, hash, start);
+        return start;
+    }
+
+    /** Without the lock, it may not see a new page yet. A bucket may lie in three cache lines. */
+    int prefetchIndex(final long hash) {
+        final IndexPage page = indexPageOf(hash);
+        if (page == null) {
+            return 0;
+        }
+        final int first = bucketOf(page, hash);
+        return (int) (page.slab()[first] + page.slab()[first + WAYS] + page.slab()[first + BUCKET_LONGS - 1]);
+    }
+
+    int prefetchRecord(final long hash) {
+        final IndexPage indexPage = indexPageOf(hash);
         final long start = indexPage == null ? 0 : startOf(indexPage, hash);
-        final Page page = start < CachePages.BYTES ? null : ringPageOf(start);
-        return page == null
-                ? 0
-                : page.bytes()[offsetOf(page, start)] + page.bytes()[offsetOf(page, start + CACHE_LINE_BYTES)];
+        final RingPage page = start < CachePages.BYTES ? null : ringPageOf(start);
+        int sum = 0;
+        for (int at = 0; page != null && at < PREFETCHED_BYTES; at += CACHE_LINE_BYTES) {
+            sum += page.bytes()[offsetOf(page, start + at)];
+        }
+        return sum;
     }
 
     // ---- the ring
@@ -161,11 +193,13 @@ final class CacheSegment {
     private long append(final int length) {
         final int left = CachePages.BYTES - ((int) end & IN_PAGE);
         final long start = length > left ? end + left : end;
-        if (!isFull && start >>> CachePages.SHIFT > ringPages && tryTake(ring, ringPages, 1)) {
+        if (!isFull
+                && start >>> CachePages.SHIFT > ringPages
+                && tryTake(ring, ringPages, 1, CachePages::tryTakeForRing)) {
             ringPages++;
         }
         end = start + length;
-        final Page page = ringPageOf(start);
+        final RingPage page = ringPageOf(start);
         page.slab().putChar(offsetOf(page, start) + PLACE_LENGTH_AT, (char) length);
         return start;
     }
@@ -175,24 +209,28 @@ final class CacheSegment {
     }
 
     private int placeLengthOf(final long start) {
-        final Page page = ringPageOf(start);
+        final RingPage page = ringPageOf(start);
         return page.slab().getChar(offsetOf(page, start) + PLACE_LENGTH_AT);
     }
 
-    private Page ringPageOf(final long start) {
+    private RingPage ringPageOf(final long start) {
         return ring[(int) (((start >>> CachePages.SHIFT) - 1) % ringPages)];
     }
 
-    private static int offsetOf(final Page page, final long start) {
+    private static int offsetOf(final RingPage page, final long start) {
         return page.at() + ((int) start & IN_PAGE);
     }
 
     /** Puts new pages into a table. If they are not to be had, the segment is full for good: a ring that has wrapped must not grow. */
-    private boolean tryTake(final Page[] table, final int from, final int count) {
+    private <P> boolean tryTake(
+            final P[] table, final int from, final int count, final Function<CachePages, @Nullable P> take) {
         isFull |= !hasRoomFor(count);
         for (int i = from; i < from + count && !isFull; i++) {
-            table[i] = pages.tryTake();
-            isFull = table[i] == null;
+            final P page = take.apply(pages);
+            isFull = page == null;
+            if (page != null) {
+                table[i] = page;
+            }
         }
         return !isFull;
     }
@@ -206,7 +244,10 @@ final class CacheSegment {
     private void growIndex() {
         final boolean isSmall =
                 entryCount > indexPages * USED_ENTRIES_PER_PAGE || ringPages > indexPages * RING_PAGES_PER_INDEX_PAGE;
-        if (isSmall && !isFull && hasRoomFor(indexPages) && tryTake(index, indexPages, indexPages)) {
+        if (isSmall
+                && !isFull
+                && hasRoomFor(indexPages)
+                && tryTake(index, indexPages, indexPages, CachePages::tryTakeForIndex)) {
             for (int number = 0; number < indexPages; number++) {
                 split(index[number], index[number + indexPages]);
             }
@@ -215,31 +256,33 @@ final class CacheSegment {
     }
 
     /** Moves the entries whose next bit of the hash is set to the same offset in a new page. */
-    private void split(final Page from, final Page to) {
-        for (int offset = 0; offset < CachePages.BYTES; offset += ENTRY_BYTES) {
-            final int entry = from.at() + offset;
-            final long hash = from.slab().getLong(entry);
-            if ((hash >>> INDEX_PAGE_SHIFT & indexPages) != 0) {
-                setEntry(to, to.at() + offset, hash, startAt(from, entry));
-                setEntry(from, entry, 0, 0);
+    private void split(final IndexPage from, final IndexPage to) {
+        for (int bucket = 0; bucket < CachePages.LONGS; bucket += BUCKET_LONGS) {
+            for (int offset = bucket; offset < bucket + WAYS; offset++) {
+                final int entry = from.at() + offset;
+                final long hash = from.slab()[entry];
+                if ((hash >>> INDEX_PAGE_SHIFT & indexPages) != 0) {
+                    setEntry(to, to.at() + offset, hash, startAt(from, entry));
+                    setEntry(from, entry, 0, 0);
+                }
             }
         }
     }
 
-    private Page indexPageOf(final long hash) {
+    private IndexPage indexPageOf(final long hash) {
         return index[(int) (hash >>> INDEX_PAGE_SHIFT) & (indexPages - 1)];
     }
 
-    private static long startOf(final Page page, final long hash) {
+    private static long startOf(final IndexPage page, final long hash) {
         final int entry = entryOf(page, hash);
         return entry == NONE ? 0 : startAt(page, entry);
     }
 
-    private static int entryOf(final Page page, final long hash) {
+    private static int entryOf(final IndexPage page, final long hash) {
         final int first = bucketOf(page, hash);
-        for (int entry = first; entry < first + BUCKET_BYTES; entry += ENTRY_BYTES) {
+        for (int entry = first; entry < first + WAYS; entry++) {
             // An empty entry is all zeros, and must not pass for that of the hash 0.
-            if (page.slab().getLong(entry) == hash && startAt(page, entry) != 0) {
+            if (page.slab()[entry] == hash && startAt(page, entry) != 0) {
                 return entry;
             }
         }
@@ -247,13 +290,13 @@ final class CacheSegment {
     }
 
     /** The entry of least worth in the bucket of a hash. Equal ones take turns, or two keys could keep replacing each other. */
-    private int spareEntryOf(final Page page, final long hash) {
+    private int spareEntryOf(final IndexPage page, final long hash) {
         final int first = bucketOf(page, hash);
-        firstSpareAt = isFull ? (firstSpareAt + ENTRY_BYTES) % BUCKET_BYTES : 0;
+        firstSpareWay = isFull ? (firstSpareWay + 1) % WAYS : 0;
         int spare = first;
         long leastWorth = Long.MAX_VALUE;
-        for (int offset = 0; offset < BUCKET_BYTES; offset += ENTRY_BYTES) {
-            final int entry = first + (firstSpareAt + offset) % BUCKET_BYTES;
+        for (int way = 0; way < WAYS; way++) {
+            final int entry = first + (firstSpareWay + way) % WAYS;
             final long worth = worthOf(startAt(page, entry));
             if (worth < leastWorth) {
                 leastWorth = worth;
@@ -271,16 +314,16 @@ final class CacheSegment {
         return start == SEEN ? 2 : 1;
     }
 
-    private static int bucketOf(final Page page, final long hash) {
-        return page.at() + (((int) (hash >>> BUCKET_SHIFT) * BUCKET_BYTES) & IN_PAGE);
+    private static int bucketOf(final IndexPage page, final long hash) {
+        return page.at() + ((int) (hash >>> BUCKET_SHIFT) & (BUCKETS_PER_PAGE - 1)) * BUCKET_LONGS;
     }
 
-    private static long startAt(final Page page, final int entry) {
-        return page.slab().getLong(entry + Long.BYTES);
+    private static long startAt(final IndexPage page, final int entry) {
+        return page.slab()[entry + WAYS];
     }
 
-    private static void setEntry(final Page page, final int entry, final long hash, final long start) {
-        final ByteBuffer slab = page.slab();
-        slab.putLong(entry, hash).putLong(entry + Long.BYTES, start);
+    private static void setEntry(final IndexPage page, final int entry, final long hash, final long start) {
+        page.slab()[entry] = hash;
+        page.slab()[entry + WAYS] = start;
     }
 }

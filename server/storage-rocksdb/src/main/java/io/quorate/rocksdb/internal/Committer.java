@@ -16,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
@@ -73,6 +72,7 @@ final class Committer implements Runnable {
 
     private final WriteBatch writes = new WriteBatch();
     private final Lookup lookup;
+    private final Reads reads;
     private final ReadAhead readAhead;
     private final BatchCache cache;
     private final ChangedKeys changed = new ChangedKeys();
@@ -112,7 +112,7 @@ final class Committer implements Runnable {
             final DamageMark mark,
             final StoreIdentity identity,
             final Consumer<String> onFailure,
-            final ReadAhead readAhead,
+            final Reads reads,
             final RecordCache cache,
             final IntFunction<ByteBuffer> allocator) {
         this.database = database;
@@ -130,7 +130,8 @@ final class Committer implements Runnable {
         this.identity = identity;
         this.progress = new ProgressNotes(database, identity);
         this.onFailure = onFailure;
-        this.readAhead = readAhead;
+        this.reads = reads;
+        this.readAhead = reads.newReadAhead();
         this.cache = new BatchCache(cache);
         this.lookup = new Lookup(allocator, Integer.MAX_VALUE);
         this.filling = new StoreBatch(maxBatchBytes, allocator);
@@ -234,8 +235,7 @@ final class Committer implements Runnable {
     @Override
     public void run() {
         final ReplyBatch replies = ReplyBatch.forThisThread();
-        // By default, RocksDB counts each comparison of two keys on this thread, which takes a tenth of an insert.
-        database.db().setPerfLevel(PerfLevel.DISABLE);
+        database.stopCountingOnThisThread();
         while (awaitStores()) {
             if (syncs) {
                 awaitEndOfBurst();
@@ -350,6 +350,8 @@ final class Committer implements Runnable {
             return;
         }
         replies.begin();
+        // Atomic requests read their second record now.
+        reads.beginFrame();
         try {
             for (int store = 0; store < decidedCount; store++) {
                 final NodeReply reply = batch.takeReply(store);
@@ -358,6 +360,7 @@ final class Committer implements Runnable {
                 }
             }
         } finally {
+            reads.endFrame();
             replies.end();
         }
     }
@@ -415,9 +418,9 @@ final class Committer implements Runnable {
         changed.begin(batch);
         writes.clear();
         dead.beginBatch();
-        cache.prefetch(batch);
         previousBytes = 0;
         for (decidedCount = 0; decidedCount < batch.count() && previousBytes < maxPreviousBytes; decidedCount++) {
+            cache.prefetchAt(batch, decidedCount);
             treeChanges[decidedCount] = 0;
             keys += decide(batch, decidedCount);
         }
@@ -492,7 +495,7 @@ final class Committer implements Runnable {
             return cached;
         }
         readAhead.beginLookup();
-        final StoredRecord found = batch.aim(lookup, store).read(database.db(), database.everywhere());
+        final StoredRecord found = batch.aim(lookup, store).read(database);
         readAhead.endLookup(batch, store);
         return found;
     }

@@ -17,6 +17,7 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
@@ -173,6 +174,11 @@ final class Database implements AutoCloseable {
 
     RocksDB db() {
         return db;
+    }
+
+    /** By default, RocksDB counts each comparison of two keys, which takes a tenth of an insert or a lookup. */
+    void stopCountingOnThisThread() {
+        db.setPerfLevel(PerfLevel.DISABLE);
     }
 
     long fileBytes() {

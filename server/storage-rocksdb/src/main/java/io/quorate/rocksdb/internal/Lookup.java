@@ -3,7 +3,6 @@ package io.quorate.rocksdb.internal;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.KeyMayExist.KeyMayExistEnum;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -14,15 +13,18 @@ import org.rocksdb.Status;
  * buffer, and their number does not cause one. Not thread-safe.
  */
 final class Lookup {
-    /** A miss without a probe costs about as much as so many probes. */
-    private static final int PROBES_AFTER_MISS = 16;
+    /**
+     * The record cache holds what is read often, and the neighbours of a key in its block are of no use. So only one of so many lookups pays
+     * for filling the block cache. That is enough to bring indexes and filters in, and to keep blocks of data from pushing them out.
+     */
+    private static final int LOOKUPS_PER_FILL = 8;
 
     private final StoredRecord record = new StoredRecord();
     private final IntFunction<ByteBuffer> allocator;
     private final int maxDirectBytes;
     private ByteBuffer place;
     private ByteBuffer found;
-    private int probesLeft;
+    private int lookupsUntilFill;
 
     /**
      * Creates one that aims at nothing.
@@ -54,7 +56,17 @@ final class Lookup {
      *
      * @return the record, valid until the next call
      */
-    StoredRecord read(final RocksDB db, final ReadOptions options) throws RocksDBException, DamagedRecordException {
+    StoredRecord read(final Database database) throws RocksDBException, DamagedRecordException {
+        final boolean fills = lookupsUntilFill == 0;
+        final StoredRecord result = read(database.db(), fills ? database.everywhere() : database.uncached());
+        // Large records have no other cache, and seldom come alone.
+        lookupsUntilFill =
+                result.length() > RecordCache.MAX_ENTRY_BYTES ? 0 : (lookupsUntilFill + 1) % LOOKUPS_PER_FILL;
+        return result;
+    }
+
+    private StoredRecord read(final RocksDB db, final ReadOptions options)
+            throws RocksDBException, DamagedRecordException {
         int size = get(db, options);
         while (size > found.capacity()) {
             if (size > maxDirectBytes) {
@@ -76,30 +88,17 @@ final class Lookup {
                 : new StoredRecord().check(place.position(0), ByteBuffer.wrap(bytes));
     }
 
-    /**
-     * Like {@link #read}, but null if that would need the disk. RocksDB reports such a miss by an exception, which costs
-     * more than the read of a block. So while misses are common, a probe comes first. A probe allocates, and takes
-     * damage for absence, so it only tells which reads not to try.
-     */
+    /** Like {@link #read(Database)}, but null if that would need the disk. RocksDB tells that by an exception, which costs more than the read of a block. */
     @Nullable
-    StoredRecord readCached(final RocksDB db, final ReadOptions cached)
-            throws RocksDBException, DamagedRecordException {
+    StoredRecord readCached(final Database database) throws RocksDBException, DamagedRecordException {
         try {
-            if (probesLeft == 0 || mayBeCached(db, cached)) {
-                return read(db, cached);
-            }
+            return read(database.db(), database.cached());
         } catch (final RocksDBException e) {
             if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
                 throw e;
             }
+            return null;
         }
-        probesLeft = PROBES_AFTER_MISS;
-        return null;
-    }
-
-    private boolean mayBeCached(final RocksDB db, final ReadOptions cached) {
-        probesLeft--;
-        return db.keyMayExist(cached, place.position(0), found.clear()).exists != KeyMayExistEnum.kExistsWithoutValue;
     }
 
     /** {@return the place aimed at, as a copy} */

@@ -1,6 +1,5 @@
 package io.quorate.rocksdb.internal;
 
-import io.quorate.time.Env;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -15,18 +14,10 @@ import java.util.function.Consumer;
  * <p><b>Threads.</b> The committer's. <b>Allocation.</b> None while the keys are cached.
  */
 final class ReadAhead {
-    /** Half of the disk's readers, so that gets keep theirs. */
-    static final int THREADS = 8;
+    /** Half as many as gets may have. */
+    static final int THREADS = MissQueue.MAX_READERS / 2;
 
-    /** More than a lookup in the operating system's cache takes, where other threads would only compete for processors. */
-    private static final long SLOW_NS = 60_000;
-
-    private static final int SLOW_LOOKUPS = 3;
-
-    /** At least one in so many lookups must be slow. Fewer are rather the scheduler's doing. */
-    private static final int SLOW_SHARE = 4;
-
-    private final Env env;
+    private final DiskPace pace;
     private final Executor readers;
     private final Consumer<byte[]> read;
 
@@ -34,24 +25,21 @@ final class ReadAhead {
     private Queue<byte[]> places = new ConcurrentLinkedQueue<>();
 
     private boolean hasBegun;
-    private int lookups;
-    private int slowLookups;
     private long beganNs;
 
-    ReadAhead(final Env env, final Executor readers, final Consumer<byte[]> read) {
-        this.env = env;
+    ReadAhead(final DiskPace pace, final Executor readers, final Consumer<byte[]> read) {
+        this.pace = pace;
         this.readers = readers;
         this.read = read;
     }
 
     void beginLookup() {
-        beganNs = env.nowNs();
+        beganNs = pace.beginLookup();
     }
 
     void endLookup(final StoreBatch batch, final int store) {
-        lookups++;
-        slowLookups += env.nowNs() - beganNs > SLOW_NS ? 1 : 0;
-        if (!hasBegun && slowLookups >= SLOW_LOOKUPS && slowLookups * SLOW_SHARE >= lookups) {
+        pace.endLookup(beganNs);
+        if (!hasBegun && pace.isSlow()) {
             hasBegun = true;
             places = new ConcurrentLinkedQueue<>();
             // From the end, so that they do not read the very block that the committer waits for.
@@ -82,7 +70,5 @@ final class ReadAhead {
             places.clear();
         }
         hasBegun = false;
-        lookups = 0;
-        slowLookups = 0;
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.rocksdb.internal;
 
 import io.quorate.node.NodeReply;
 import java.util.Arrays;
-import java.util.function.IntFunction;
+import java.util.function.IntConsumer;
 
 /**
  * The records that were read or written last, and the keys that were found absent. It spares reads and stores their search in RocksDB.
@@ -39,22 +39,22 @@ final class RecordCache {
 
     private final Segment[] segments = new Segment[SEGMENTS];
 
-    @SuppressWarnings("unused") // keeps the compiler from dropping the loads
-    private int prefetched;
-
     RecordCache(final long maxBytes) {
-        this(maxBytes, byte[]::new);
+        this(maxBytes, bytes -> {});
     }
 
-    RecordCache(final long maxBytes, final IntFunction<byte[]> allocator) {
-        final CachePages pages = new CachePages(maxBytes, allocator);
+    RecordCache(final long maxBytes, final IntConsumer beforeAllocation) {
+        final CachePages pages = new CachePages(maxBytes, beforeAllocation);
         final int pagesPerSegment = Math.toIntExact(maxBytes / SEGMENTS / CachePages.BYTES);
         Arrays.setAll(segments, number -> new Segment(new CacheSegment(pages, pagesPerSegment)));
     }
 
     /** The two records of an atomic key have one token, and differ in the last byte of their names. */
     static long hashOf(final long token, final byte[] key, final int keyLength) {
-        final byte lastByteOfKey = keyLength == 0 ? 0 : key[keyLength - 1];
+        return hashOf(token, keyLength == 0 ? 0 : key[keyLength - 1]);
+    }
+
+    static long hashOf(final long token, final byte lastByteOfKey) {
         final long product = (token ^ (token >>> Integer.SIZE) ^ Byte.toUnsignedLong(lastByteOfKey)) * GOLDEN_RATIO;
         return Long.reverseBytes(product);
     }
@@ -141,9 +141,17 @@ final class RecordCache {
         }
     }
 
-    /** Touches what {@link #copy} will read. In a loop of its own, the cache misses of many keys overlap. It needs no lock: nothing uses the result. */
-    void prefetch(final long hash) {
-        prefetched += segmentOf(hash).records.prefetch(hash);
+    /**
+     * Touches the index of a key. In a loop of its own, the processor's cache misses of many keys overlap. It needs no lock, since the result means
+     * nothing. The caller stores it all the same, or the compiler would drop the loads.
+     */
+    int prefetchIndex(final long hash) {
+        return segmentOf(hash).records.prefetchIndex(hash);
+    }
+
+    /** The same for its record, in a second loop. */
+    int prefetchRecord(final long hash) {
+        return segmentOf(hash).records.prefetchRecord(hash);
     }
 
     /** The share of its limit that it has taken. At 1, every segment overwrites records. */

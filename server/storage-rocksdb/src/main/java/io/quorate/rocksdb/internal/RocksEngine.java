@@ -7,21 +7,18 @@ import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.SyncMode;
+import io.quorate.node.internal.memory.KeyBatch;
+import io.quorate.node.internal.memory.Prefetcher;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.StoreCondition;
 import io.quorate.time.Env;
-import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -31,14 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps keys in a RocksDB. Reads what is in memory on the calling thread, and the rest on threads of its own; {@link Committer} does all stores.
+ * Keeps keys in a RocksDB. {@link Reads} answers reads, and {@link Committer} does all stores.
  */
-final class RocksEngine implements StorageEngine {
+final class RocksEngine implements StorageEngine, Prefetcher {
     private static final Logger LOG = LoggerFactory.getLogger(RocksEngine.class);
 
-    private static final int DISK_READERS = 2 * ReadAhead.THREADS;
-    private static final int DISK_READS_WAITING = 1 << 12;
-    private static final long READER_IDLE_S = 10;
     private static final long CLOSE_TIMEOUT_MS = 30_000;
     private static final long COPY_REQUESTS_MS = 250;
     private static final long WATCH_MS = 250;
@@ -51,11 +45,10 @@ final class RocksEngine implements StorageEngine {
     private final Committer committer;
     private final Thread committing;
     private final Users users;
-    private final LookupPool lookups;
+    private final Reads reads;
     private final RecordCache cache;
     private final Damages damages;
     private final FolderWatch watch;
-    private final ThreadPoolExecutor diskReaders;
     private final ScheduledExecutorService keeper;
     private final DiskWatch stalls = new DiskWatch();
     private final ScheduledExecutorService stallTimer =
@@ -88,15 +81,16 @@ final class RocksEngine implements StorageEngine {
         this.damages = new Damages(database, folder.damageMark());
         this.watch = new FolderWatch(folder.path(), folder.database());
         folder.identity().guardBy(watch, stalls.facts);
-        this.diskReaders = new ThreadPoolExecutor(
-                DISK_READERS,
-                DISK_READERS,
-                READER_IDLE_S,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(DISK_READS_WAITING),
-                threads("quorate-disk-read"));
-        diskReaders.allowCoreThreadTimeOut(true);
         this.cache = new RecordCache(options.recordCacheBytes());
+        this.reads = new Reads(
+                database,
+                users,
+                cache,
+                new LookupPool(allocator),
+                damages,
+                stalls.reads,
+                env,
+                threads("quorate-disk-read"));
         this.committer = new Committer(
                 database,
                 new LogPadding(folder.database(), watch, allocator),
@@ -110,10 +104,9 @@ final class RocksEngine implements StorageEngine {
                 folder.damageMark(),
                 folder.identity(),
                 options.onFailure(),
-                new ReadAhead(env, diskReaders, this::loadIntoCache),
+                reads,
                 cache,
                 allocator);
-        this.lookups = new LookupPool(allocator);
         this.committing = threads("quorate-commit").newThread(this::commit);
         // Several threads, so that neither a long backup nor a change of options delays the periodic sync.
         this.keeper = Executors.newScheduledThreadPool(KEEPERS, threads("quorate-store"));
@@ -162,120 +155,26 @@ final class RocksEngine implements StorageEngine {
     @Override
     public void read(final ReplicaRequest request, final NodeReply reply) {
         if (committer.isFailed() || users.isShut()) {
-            refuseAsClosed(reply);
+            Reads.refuseAsClosed(reply);
             return;
         }
         final int length = request.keyLength();
         final byte[] key = reply.keyScratch(length);
         request.bytes().get(request.keyOffset(), key, 0, length);
-        final long token = ringHash.hash(key, 0, length);
-        final boolean wantValue = request.kind() == ReplicaRequest.READ;
-        final long stamp = cache.show(RecordCache.hashOf(token, key, length), key, length, reply, wantValue);
-        if (stamp == RecordCache.HIT) {
-            reply.complete();
-        } else {
-            readFromBlocks(token, key, length, stamp, wantValue, reply);
-        }
+        reads.read(ringHash.hash(key, 0, length), key, length, request.kind() == ReplicaRequest.READ, reply);
     }
 
-    /** Reads what RocksDB has in memory, and leaves the rest to the disk's readers. */
-    private void readFromBlocks(
-            final long token,
-            final byte[] key,
-            final int length,
-            final long stamp,
-            final boolean wantValue,
-            final NodeReply reply) {
-        if (!users.enter()) {
-            refuseAsClosed(reply);
-            return;
+    @Override
+    public void prefetch(final KeyBatch keys) {
+        final int count = keys.findTokens(ringHash);
+        int sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += cache.prefetchIndex(RecordCache.hashOf(keys.token(i), keys.lastByte(i)));
         }
-        Exception problem = null;
-        boolean needsDisk = false;
-        try {
-            final Lookup lookup = lookups.take();
-            try {
-                final StoredRecord found =
-                        lookup.aimAt(token, key, length).readCached(database.db(), database.cached());
-                if (found == null) {
-                    needsDisk = true;
-                } else {
-                    cache.fill(RecordCache.hashOf(token, key, length), stamp, key, length, found, wantValue);
-                    found.showIn(reply, wantValue);
-                }
-            } catch (final RocksDBException | DamagedRecordException e) {
-                problem = e;
-            }
-            lookups.giveBack(lookup);
-        } finally {
-            users.leave();
+        for (int i = 0; i < count; i++) {
+            sum += cache.prefetchRecord(RecordCache.hashOf(keys.token(i), keys.lastByte(i)));
         }
-        if (needsDisk) {
-            readFromDisk(token, Arrays.copyOf(key, length), stamp, wantValue, reply);
-        } else {
-            answer(reply, problem);
-        }
-    }
-
-    private void readFromDisk(
-            final long token, final byte[] key, final long stamp, final boolean wantValue, final NodeReply reply) {
-        try {
-            diskReaders.execute(() -> readNow(token, key, stamp, wantValue, reply));
-        } catch (final RejectedExecutionException e) {
-            reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, "too many reads wait for the disk");
-        }
-    }
-
-    private static void refuseAsClosed(final NodeReply reply) {
-        reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, "the store is closed");
-    }
-
-    private void readNow(
-            final long token, final byte[] key, final long stamp, final boolean wantValue, final NodeReply reply) {
-        if (!users.enter()) {
-            refuseAsClosed(reply);
-            return;
-        }
-        Exception problem = null;
-        stalls.reads.begin();
-        try {
-            final Lookup lookup = lookups.take();
-            final StoredRecord found = lookup.aimAt(token, key, key.length).read(database.db(), database.everywhere());
-            cache.fill(RecordCache.hashOf(token, key, key.length), stamp, key, key.length, found, wantValue);
-            found.showIn(reply, wantValue);
-            lookups.giveBack(lookup);
-        } catch (final RocksDBException | DamagedRecordException e) {
-            problem = e;
-        } catch (final Throwable e) {
-            // Out of memory, for example. The request must still get an answer.
-            LOG.error("a read from the disk failed", e);
-            reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, "the read failed: " + e);
-            return;
-        } finally {
-            stalls.reads.end();
-            users.leave();
-        }
-        answer(reply, problem);
-    }
-
-    private void loadIntoCache(final byte[] place) {
-        if (users.enter()) {
-            try {
-                database.db().get(database.everywhere(), place, new byte[0]);
-            } catch (final RocksDBException e) {
-                LOG.debug("a key cannot be read ahead; its write reports that", e);
-            } finally {
-                users.leave();
-            }
-        }
-    }
-
-    private void answer(final NodeReply reply, final @Nullable Exception problem) {
-        if (problem == null) {
-            reply.complete();
-        } else {
-            reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_NODE_FAULT, damages.tell(problem));
-        }
+        keys.keep(sum);
     }
 
     @Override
@@ -289,10 +188,12 @@ final class RocksEngine implements StorageEngine {
     @Override
     public void beginFrame() {
         committer.beginFrame();
+        reads.beginFrame();
     }
 
     @Override
     public void endFrame() {
+        reads.endFrame();
         committer.endFrame();
     }
 
@@ -378,7 +279,7 @@ final class RocksEngine implements StorageEngine {
         committer.finish();
         keeper.shutdown();
         stallTimer.shutdown();
-        diskReaders.shutdown();
+        reads.finish();
         users.shut();
         if (Thread.currentThread() == committing) {
             // Called back from a store: the thread closes the rest when it has returned.

@@ -59,7 +59,8 @@ class ColdKeysTest {
         }
         final FakeEnv env = new FakeEnv();
         final List<Long> tokens = new ArrayList<>();
-        final ReadAhead ahead = new ReadAhead(env, Runnable::run, place -> tokens.add(RingPlace.tokenOf(place)));
+        final ReadAhead ahead =
+                new ReadAhead(new DiskPace(env), Runnable::run, place -> tokens.add(RingPlace.tokenOf(place)));
 
         for (int store = 0; store < batch.count(); store++) {
             ahead.beginLookup();

@@ -17,6 +17,9 @@ final class RecordCacheBugs {
     private static final Check ORDER =
             script(RecordCacheStressTest.class, "shouldShowAnEarlierWriteWhenALaterOneIsVisible");
 
+    private static final Check COLD_READS =
+            script(RecordCacheStressTest.class, "shouldMissNothingThatWasAcknowledgedWhenReadersFillTheCache");
+
     private static final Check GROWTH = script(RecordCacheStressTest.class, "shouldShowNoDroppedKeyWhenTheCacheGrows");
 
     /** Some bugs show only if a thread pauses at the right place, which the scheduler alone does not cause in every run. */
@@ -60,6 +63,15 @@ final class RecordCacheBugs {
                             "CacheSegment",
                             "setEntry(to, to.at() + offset, hash, startAt(from, entry));",
                             "setEntry(to, to.at() + offset, hash, Math.abs(startAt(from, entry)));")),
+            bug(
+                    "FILL_WITH_A_STAMP_FROM_AFTER_THE_LOOKUP",
+                    COLD_READS,
+                    in(
+                            "Reads",
+                            "miss.stamp,",
+                            "((java.util.function.LongSupplier) () -> { " + PAUSE + " return cache.show("
+                                    + "RecordCache.hashOf(miss.token, miss.key, miss.keyLength), miss.key, miss.keyLength,"
+                                    + " new NodeReply(), false); }).getAsLong(),")),
             bug("PLACE_REUSED_FOR_A_LONGER_RECORD", READS, in("CacheSegment", "&& length <= placeLengthOf(last)", "")),
             bug(
                     "ABSENCE_OUTLASTS_A_WRITE",

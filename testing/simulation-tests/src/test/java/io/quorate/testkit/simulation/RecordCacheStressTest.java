@@ -78,6 +78,22 @@ final class RecordCacheStressTest {
         race(writers, List.of(reader, reader, random -> compareWithDisk(random.nextInt(HOT_KEYS))));
     }
 
+    /** A frame that begins with a key on the disk hands its other misses to the readers too. A drop leaves no entry, so the next get misses. */
+    @Test
+    void shouldMissNothingThatWasAcknowledgedWhenReadersFillTheCache() throws Exception {
+        final Consumer<Random> reader = random -> {
+            final int key = random.nextInt(2);
+            final long before = known.get(key);
+            engine.beginFrame();
+            final CompletableFuture<TestReply> cold = send(TestRequest.read(key(-1 - random.nextInt(COLD_KEYS))));
+            final CompletableFuture<TestReply> hot = send(TestRequest.read(key(key)));
+            engine.endFrame();
+            await(cold);
+            noteShown("a read in a frame", key, before, await(hot).timestamp());
+        };
+        race(List.of(random -> writeSteps(0), random -> writeSteps(1)), List.of(reader, reader, reader));
+    }
+
     /** The order on which atomic keys rely: each of two rivals writes one record, and then reads the other, which was absent. */
     @Test
     void shouldShowOneRivalTheOtherWhenEachWritesAndThenReads() throws Exception {

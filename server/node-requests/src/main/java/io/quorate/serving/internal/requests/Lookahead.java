@@ -23,7 +23,7 @@ final class Lookahead {
     void begin(final ByteBuffer bytes, final int offset, final int length) {
         stop();
         reader.wrap(bytes, offset, length);
-        hasMore = frame.answersAtOnce();
+        hasMore = frame.prefetches();
     }
 
     /** The frame's bytes may change from now on. */

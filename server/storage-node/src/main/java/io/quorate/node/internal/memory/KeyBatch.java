@@ -99,6 +99,34 @@ public final class KeyBatch {
         return 0;
     }
 
+    /** Like {@link #hashAll}, but gives a record only its token and {@link #lastByte}. */
+    public int findTokens(final KeyHash ringHash) {
+        final ByteBuffer source = bytes;
+        if (source == null || count + atomicCount <= 1) {
+            return 0;
+        }
+        final byte[] array = source.array();
+        int record = 0;
+        for (; record < count; record++) {
+            final int at = source.arrayOffset() + offsets[record];
+            tokens[record] = ringHash.hash(array, at, lengths[record]);
+            hashes[record] = lengths[record] == 0 ? 0 : array[at + lengths[record] - 1];
+        }
+        for (int i = 0; i < atomicCount; i++) {
+            final long token = ringHash.hash(array, source.arrayOffset() + atomicOffsets[i], atomicLengths[i]);
+            for (final byte[] suffix : SUFFIXES) {
+                tokens[record] = token;
+                hashes[record++] = suffix[suffix.length - 1];
+            }
+        }
+        return record;
+    }
+
+    /** Of a record's name, after {@link #findTokens}. */
+    public byte lastByte(final int index) {
+        return (byte) hashes[index];
+    }
+
     private int hashAtomic(final byte[] array, final KeyHash ringHash, final Hasher64 secretHash) {
         int record = count;
         for (int i = 0; i < atomicCount; i++) {
