@@ -52,22 +52,22 @@ final class JobFigures {
     }
 
     static String onDisk(final Row results) {
-        final List<Map.Entry<String, Load>> rows = new ArrayList<>();
-        loads(results).forEach(load -> rows.add(Map.entry(jobOf(load).title(), load)));
-        Load.in(results, JobComparison.COLD_SECTION)
-                .forEach(load -> rows.add(Map.entry(jobOf(load).title() + ", of ten times the cache", load)));
+        return against("synced Redis Cluster", loads(results));
+    }
+
+    static String beyondTheCaches(final Row results) {
+        return against("Kvrocks", Load.in(results, JobComparison.COLD_SECTION));
+    }
+
+    private static String against(final String peer, final List<Load> loads) {
         return Markdown.table(
-                rows,
+                loads,
                 List.of(
-                        new Column<>("job", Map.Entry::getKey),
-                        new Column<>(
-                                "threads",
-                                row -> Integer.toString(row.getValue().inFlight())),
-                        new Column<>(
-                                "Quorate, per second",
-                                row -> Markdown.range(row.getValue().spread(QUORATE), "")),
-                        new Column<>("Quorate / synced Redis Cluster", row -> Markdown.ratio(ratio(row.getValue()))),
-                        new Column<>("Redis client", row -> fasterRedisClient(row.getValue()))));
+                        new Column<>("job", load -> jobOf(load).title()),
+                        new Column<>("threads", load -> Integer.toString(load.inFlight())),
+                        new Column<>("Quorate, per second", load -> Markdown.range(load.spread(QUORATE), "")),
+                        new Column<>("Quorate / " + peer, load -> Markdown.ratio(ratio(load))),
+                        new Column<>("Redis client", JobFigures::fasterRedisClient)));
     }
 
     static String writes(final Row results) {

@@ -34,6 +34,7 @@ final class Pages {
             new Block(PERFORMANCE, Part.HEADLINE, JobFigures::throughput),
             new Block(PERFORMANCE, "wait", Part.HEADLINE, JobFigures::replicatedWrites),
             new Block(PERFORMANCE, Part.DISK, JobFigures::onDisk),
+            new Block(PERFORMANCE, "cold", Part.DISK, JobFigures::beyondTheCaches),
             new Block(PERFORMANCE, Part.QUORUMS, QuorumTable::of),
             new Block(PERFORMANCE, Part.FLEET, FleetTable::of),
             new Block(PERFORMANCE, Part.PAUSES, Tables::pauses),

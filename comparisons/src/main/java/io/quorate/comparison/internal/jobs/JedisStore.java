@@ -1,5 +1,6 @@
 package io.quorate.comparison.internal.jobs;
 
+import com.google.common.base.Suppliers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -7,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.ClusterPipeline;
 import redis.clients.jedis.Connection;
@@ -27,8 +29,10 @@ sealed class JedisStore implements Store permits WaitingJedisStore {
     private final ExecutorService pipelines = Executors.newCachedThreadPool();
 
     private final RedisClusterClient redis;
-    private final String countCall;
-    private final String unlock;
+
+    // The replicas of Kvrocks refuse scripts, so they are loaded only if a job needs them.
+    private final Supplier<String> countCall;
+    private final Supplier<String> unlock;
 
     JedisStore(final String seed) {
         final ConnectionPoolConfig pool = new ConnectionPoolConfig();
@@ -38,8 +42,8 @@ sealed class JedisStore implements Store permits WaitingJedisStore {
                 .nodes(Set.of(HostAndPort.from(seed)))
                 .poolConfig(pool)
                 .build();
-        countCall = redis.scriptLoad(RedisScripts.COUNT_CALL);
-        unlock = redis.scriptLoad(RedisScripts.UNLOCK);
+        countCall = Suppliers.memoize(() -> redis.scriptLoad(RedisScripts.COUNT_CALL));
+        unlock = Suppliers.memoize(() -> redis.scriptLoad(RedisScripts.UNLOCK));
     }
 
     /** Borrows a connection to the primary of a key. */
@@ -75,13 +79,13 @@ sealed class JedisStore implements Store permits WaitingJedisStore {
 
     @Override
     public long countCall(final String key) {
-        return (Long) redis.evalsha(countCall, 1, key);
+        return (Long) redis.evalsha(countCall.get(), 1, key);
     }
 
     @Override
     public boolean lockAndUnlock(final String key) {
         final String owner = RedisScripts.newOwner();
-        return redis.set(key, owner, LOCK) != null && (Long) redis.evalsha(unlock, 1, key, owner) == 1;
+        return redis.set(key, owner, LOCK) != null && (Long) redis.evalsha(unlock.get(), 1, key, owner) == 1;
     }
 
     @Override

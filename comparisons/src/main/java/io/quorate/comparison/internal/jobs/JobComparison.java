@@ -1,6 +1,7 @@
 package io.quorate.comparison.internal.jobs;
 
 import com.google.common.io.Closer;
+import io.quorate.comparison.internal.peers.KvrocksShards;
 import io.quorate.comparison.internal.peers.Program;
 import io.quorate.comparison.internal.peers.QuorateNodes;
 import io.quorate.comparison.internal.peers.RedisShards;
@@ -16,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 
-/** Measures the jobs on Quorate and on Redis Cluster, in turn. One thread uses it. */
+/** Measures the jobs on Quorate and on Redis Cluster or Kvrocks, in turn. One thread uses it. */
 public final class JobComparison {
 
     /** The section of the results. */
@@ -36,14 +37,15 @@ public final class JobComparison {
 
     private static final int CALLBACKS_IN_FLIGHT = 128;
     private static final int KEYS = 100_000;
+    private static final int DURABLE_KEYS = 400_000;
     private static final int PUT_KEYS = 10_000;
     private static final String[] SYNCING_REDIS = {"--appendonly", "yes", "--appendfsync", "always"};
     private static final int FEW_KEYS = 1_000;
 
-    /** With their names and values, they take ten times {@link #COLD_MEMORY}. */
+    /** With their names and values, they take ten times {@link #COLD_MIB}. */
     private static final int COLD_KEYS = 800_000;
 
-    private static final String COLD_MEMORY = "--data-memory=16MiB";
+    private static final int COLD_MIB = 16;
     private static final List<Job> JOBS_ON_KNOWN_KEYS =
             List.of(Job.GET, Job.PUT, Job.BATCH, Job.PUT_WITH_TTL, Job.RATE_LIMIT, Job.LOCK);
     private static final Duration WARM_UP_STEP = Duration.ofMillis(500);
@@ -93,21 +95,33 @@ public final class JobComparison {
     /** {@return the throughput if all servers sync each write, for keys that fit into a node's memory and for keys that do not} */
     public Results onDisk() throws IOException, InterruptedException {
         final Results results = about(rounds);
+        final boolean isSmoke = rounds.equals(Rounds.SMOKE);
+        // First, so that a missing program shows at once.
         try (Closer closer = Closer.create()) {
-            final List<ClientJvm> clients = startDurable(closer, KEYS, Preload.ALL);
+            final Path folder = Files.createDirectory(program.newPath("servers"));
+            final KvrocksShards shards = KvrocksShards.start(folder, COLD_MIB);
+            closer.register(shards::close);
+            final List<ClientJvm> clients = startDurable(
+                    closer, shards.seed(), isSmoke ? FEW_KEYS : COLD_KEYS, "--data-memory=" + COLD_MIB + "MiB");
             final List<Cell<?>> cells = new ArrayList<>();
-            for (final Job job : JOBS_ON_KNOWN_KEYS) {
-                cells.addAll(cells(clients, job, 1));
+            for (final Job job : List.of(Job.GET, Job.BATCH, Job.PUT)) {
                 cells.addAll(cells(clients, job, MANY_THREADS));
             }
-            withSection(results, SECTION, warmAndMeasure(rounds, cells));
+            withSection(results, COLD_SECTION, warmAndMeasure(rounds, cells));
         }
         try (Closer closer = Closer.create()) {
-            final int keyCount = rounds.equals(Rounds.SMOKE) ? FEW_KEYS : COLD_KEYS;
-            final List<ClientJvm> clients = startDurable(closer, keyCount, Preload.PLAIN_KEYS, COLD_MEMORY);
-            final List<Cell<?>> cells = new ArrayList<>(cells(clients, Job.GET, MANY_THREADS));
-            cells.addAll(cells(clients, Job.PUT, MANY_THREADS));
-            return withSection(results, COLD_SECTION, warmAndMeasure(rounds, cells));
+            final Path folder = Files.createDirectory(program.newPath("servers"));
+            final RedisShards shards = RedisShards.start(folder, port -> port, SYNCING_REDIS);
+            closer.register(shards::close);
+            final List<ClientJvm> clients = startDurable(closer, shards.seed(), isSmoke ? FEW_KEYS : DURABLE_KEYS);
+            final List<Cell<?>> cells = new ArrayList<>();
+            for (final Job job : JOBS_ON_KNOWN_KEYS) {
+                if (job == Job.GET || job == Job.PUT) {
+                    cells.addAll(cells(clients, job, 1));
+                }
+                cells.addAll(cells(clients, job, MANY_THREADS));
+            }
+            return withSection(results, SECTION, warmAndMeasure(rounds, cells));
         }
     }
 
@@ -138,17 +152,15 @@ public final class JobComparison {
     }
 
     private List<ClientJvm> startDurable(
-            final Closer closer, final int keyCount, final Preload preload, final String... nodeOptions)
+            final Closer closer, final String peer, final int keyCount, final String... nodeOptions)
             throws IOException, InterruptedException {
-        final Path folder = Files.createDirectory(program.newPath("servers"));
+        final Path folder = Files.createDirectory(program.newPath("nodes"));
         final QuorateNodes nodes = QuorateNodes.startDurable(program, folder, nodeOptions);
         closer.register(nodes::close);
-        final RedisShards shards = RedisShards.start(folder, port -> port, SYNCING_REDIS);
-        closer.register(shards::close);
         return List.of(
-                keep(closer, new ClientJvm(Client.QUORATE, nodes.url(), keyCount, preload)),
-                keep(closer, new ClientJvm(Client.JEDIS, shards.seed(), keyCount, preload)),
-                keep(closer, new ClientJvm(Client.LETTUCE, shards.seed(), keyCount, Preload.NOTHING)));
+                keep(closer, new ClientJvm(Client.QUORATE, nodes.url(), keyCount, Preload.PLAIN_KEYS)),
+                keep(closer, new ClientJvm(Client.JEDIS, peer, keyCount, Preload.PLAIN_KEYS)),
+                keep(closer, new ClientJvm(Client.LETTUCE, peer, keyCount, Preload.NOTHING)));
     }
 
     private static ClientJvm keep(final Closer closer, final ClientJvm jvm) {

@@ -1,11 +1,13 @@
 package io.quorate.comparison.internal.jobs;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The keys and the value of all jobs. It does a job on a store, and checks the answer. Any thread may use it. */
 final class JobInputs {
@@ -13,7 +15,9 @@ final class JobInputs {
     static final int BATCH_KEYS = 100;
     static final String VALUE = "v".repeat(200);
 
-    private static final List<String> BATCH_VALUES = Collections.nCopies(BATCH_KEYS, VALUE);
+    /** Random letters that differ between keys, so that compression flatters no store. */
+    private static final List<String> VALUES =
+            IntStream.range(0, 4_093).mapToObj(JobInputs::letters).toList();
 
     private final List<String> plain;
     private final List<byte[]> plainBytes;
@@ -39,6 +43,17 @@ final class JobInputs {
         newKeyPrefix = "new" + client.ordinal() + "/";
     }
 
+    private static String letters(final int seed) {
+        return new Random(seed)
+                .ints(VALUE.length(), 'a', 'z' + 1)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
+    }
+
+    private static String valueOf(final int key) {
+        return VALUES.get(key % VALUES.size());
+    }
+
     private static List<String> keys(final String prefix, final int count) {
         return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
     }
@@ -46,9 +61,9 @@ final class JobInputs {
     /** Writes the keys that the gets read, and those that the puts replace. */
     void preload(final Store store, final Preload what) throws InterruptedException {
         Lanes.forEach(what == Preload.NOTHING ? 0 : plain.size(), i -> {
-            store.put(plain.get(i), VALUE);
+            store.put(plain.get(i), valueOf(i));
             if (what == Preload.ALL) {
-                store.putWithTtl(sessions.get(i), VALUE);
+                store.putWithTtl(sessions.get(i), valueOf(i));
             }
         });
     }
@@ -61,14 +76,17 @@ final class JobInputs {
     void run(final Job job, final Store store, final int lane, final int laneCount) {
         final int key = ThreadLocalRandom.current().nextInt(plain.size() / laneCount) * laneCount + lane;
         switch (job) {
-            case GET -> check(job, VALUE.equals(store.get(plain.get(key))));
-            case PUT -> store.put(plain.get(key), VALUE);
+            case GET -> check(job, valueOf(key).equals(store.get(plain.get(key))));
+            case PUT -> store.put(plain.get(key), valueOf(key));
             case NEW_KEY -> store.put(newKeyPrefix + newKeys.incrementAndGet(), VALUE);
             case BATCH -> {
                 final int first = Math.min(key, plain.size() - BATCH_KEYS);
-                check(job, BATCH_VALUES.equals(store.getAll(plain.subList(first, first + BATCH_KEYS))));
+                final List<@Nullable String> found = store.getAll(plain.subList(first, first + BATCH_KEYS));
+                for (int i = 0; i < BATCH_KEYS; i++) {
+                    check(job, valueOf(first + i).equals(found.get(i)));
+                }
             }
-            case PUT_WITH_TTL -> store.putWithTtl(sessions.get(key), VALUE);
+            case PUT_WITH_TTL -> store.putWithTtl(sessions.get(key), valueOf(key));
             case RATE_LIMIT -> check(job, store.countCall(limits.get(key)) > 0);
             case LOCK -> check(job, store.lockAndUnlock(locks.get(key)));
             default -> throw new IllegalArgumentException(job + " does not block");

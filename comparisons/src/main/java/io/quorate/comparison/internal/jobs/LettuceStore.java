@@ -1,5 +1,6 @@
 package io.quorate.comparison.internal.jobs;
 
+import com.google.common.base.Suppliers;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.cluster.ClusterClientOptions;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A tuned Lettuce on Redis Cluster. All threads share one connection to each server. */
@@ -34,8 +36,10 @@ final class LettuceStore implements Store {
     private final StatefulRedisClusterConnection<byte[], byte[]> ofBytes;
     private final RedisAdvancedClusterCommands<String, String> redis;
     private final RedisAdvancedClusterAsyncCommands<byte[], byte[]> async;
-    private final String countCall;
-    private final String unlock;
+
+    // The replicas of Kvrocks refuse scripts, so they are loaded only if a job needs them.
+    private final Supplier<String> countCall;
+    private final Supplier<String> unlock;
 
     LettuceStore(final String seed) {
         client = RedisClusterClient.create(resources, "redis://" + seed);
@@ -47,8 +51,8 @@ final class LettuceStore implements Store {
         ofBytes = client.connect(ByteArrayCodec.INSTANCE);
         redis = ofText.sync();
         async = ofBytes.async();
-        countCall = redis.scriptLoad(RedisScripts.COUNT_CALL);
-        unlock = redis.scriptLoad(RedisScripts.UNLOCK);
+        countCall = Suppliers.memoize(() -> redis.scriptLoad(RedisScripts.COUNT_CALL));
+        unlock = Suppliers.memoize(() -> redis.scriptLoad(RedisScripts.UNLOCK));
     }
 
     @Override
@@ -75,14 +79,14 @@ final class LettuceStore implements Store {
 
     @Override
     public long countCall(final String key) {
-        return redis.<Long>evalsha(countCall, ScriptOutputType.INTEGER, key);
+        return redis.<Long>evalsha(countCall.get(), ScriptOutputType.INTEGER, key);
     }
 
     @Override
     public boolean lockAndUnlock(final String key) {
         final String owner = RedisScripts.newOwner();
         return redis.set(key, owner, LOCK) != null
-                && redis.<Long>evalsha(unlock, ScriptOutputType.INTEGER, new String[] {key}, owner) == 1;
+                && redis.<Long>evalsha(unlock.get(), ScriptOutputType.INTEGER, new String[] {key}, owner) == 1;
     }
 
     @Override
