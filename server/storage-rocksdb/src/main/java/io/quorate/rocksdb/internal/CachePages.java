@@ -94,10 +94,17 @@ final class CachePages {
             return cut.apply(this);
         } catch (final OutOfMemoryError e) {
             isHeapFull = true;
-            LOG.warn(
-                    "the heap is full, so the record cache stays at {} MiB: give the JVM more heap",
-                    (ringBytes + indexBytes) >> 20);
+            warnOfFullHeap();
             return null;
+        }
+    }
+
+    @SuppressWarnings("EmptyCatch") // an error from here would stop the store
+    private void warnOfFullHeap() {
+        try {
+            LOG.warn("the heap is full, so the record cache stays at {} MiB: give the JVM more heap", (ringBytes + indexBytes) >> 20);
+        } catch (final OutOfMemoryError ignored) {
+            // The metric of the cache's fill tells it too.
         }
     }
 }

@@ -349,9 +349,9 @@ final class Committer implements Runnable {
             answerAll(batch, ReplicaListener.MAYBE_APPLIED, "the directory of the store is gone");
             return;
         }
-        replies.begin();
         // Atomic requests read their second record now.
         reads.beginFrame();
+        replies.begin();
         try {
             for (int store = 0; store < decidedCount; store++) {
                 final NodeReply reply = batch.takeReply(store);

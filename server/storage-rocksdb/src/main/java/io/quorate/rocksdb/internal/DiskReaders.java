@@ -2,14 +2,13 @@ package io.quorate.rocksdb.internal;
 
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,12 +30,13 @@ final class DiskReaders {
     /** The node's limits on memory count a value only once it is answered. */
     private static final int MAX_HELD_BYTES = 64 << 10;
 
-    /** What readers do with a miss. Neither method throws. */
+    /** What readers do with a miss. */
     interface Work {
-        /** Fills the reply, or notes the problem. May wait for the disk. */
+        /** Fills the reply, or notes the problem. May wait for the disk, and does not throw. */
         void lookUp(Miss miss);
 
-        void answer(List<Miss> misses);
+        /** Takes each miss out of the list before it answers it. */
+        void answer(MissList misses);
     }
 
     private final MissQueue queue;
@@ -53,12 +53,12 @@ final class DiskReaders {
         this.pool = new ThreadPoolExecutor(0, MAX_THREADS, IDLE_S, TimeUnit.SECONDS, new SynchronousQueue<>(), threads);
     }
 
-    /** Has each miss answered, now or later. It does not keep the list. */
-    void submit(final List<Miss> misses) {
+    /** Has each miss answered, now or later. It empties the list, and does not throw. */
+    void submit(final MissList misses) {
         if (queue.tryAdd(misses)) {
             startReaders();
         } else {
-            refuse(misses);
+            refuse(misses.removeAll());
         }
     }
 
@@ -72,12 +72,12 @@ final class DiskReaders {
         pool.shutdown();
     }
 
-    private void startReaders() {
+    /** Also for a timer: misses may wait behind a lookup that hangs, while no further ones come. */
+    void startReaders() {
         while (queue.wantsReader()) {
             try {
                 pool.execute(reader);
             } catch (final RejectedExecutionException | OutOfMemoryError e) {
-                LOG.debug("no reader can be started", e);
                 queue.onReaderStarted();
                 refuse(queue.giveUp());
                 return;
@@ -87,22 +87,23 @@ final class DiskReaders {
 
     private void serve() {
         queue.onReaderStarted();
+        MissList found = null;
         try {
-            final List<Miss> found = new ArrayList<>(MAX_HELD_ANSWERS);
+            found = new MissList();
             do {
                 lookUpSome(found);
                 work.answer(found);
-                found.clear();
             } while (!queue.tryLeave());
         } catch (final Throwable e) {
-            // Out of memory, for example. Later misses must still get a reader.
+            // Out of memory, for example. Each miss must still get an answer, and later ones a reader.
             refuse(queue.giveUp());
+            refuse(found == null ? null : found.removeAll());
             LOG.error("a reader of the disk has failed", e);
         }
     }
 
     /** On a slow disk it looks up one, whose answer should not wait for the next. */
-    private void lookUpSome(final List<Miss> found) {
+    private void lookUpSome(final MissList found) {
         long bytes = 0;
         do {
             final Miss miss = queue.take();
@@ -118,8 +119,8 @@ final class DiskReaders {
         } while (found.size() < MAX_HELD_ANSWERS && bytes < MAX_HELD_BYTES && !pace.isSlow());
     }
 
-    private static void refuse(final List<Miss> misses) {
-        for (final Miss miss : misses) {
+    private static void refuse(final @Nullable Miss first) {
+        for (Miss miss = first; miss != null; miss = miss.next) {
             miss.reply.fail(
                     ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, "too many reads wait for the disk");
         }

@@ -25,7 +25,11 @@ final class Miss {
     /** Whether the store was closed before its lookup. */
     boolean isTooLate;
 
-    Miss(
+        /** In its {@link MissList}. */
+    @Nullable
+    Miss next;
+
+Miss(
             final long token,
             final byte[] key,
             final int keyLength,

@@ -1,9 +1,6 @@
 package io.quorate.rocksdb.internal;
 
 import io.quorate.time.Env;
-import java.util.ArrayDeque;
-import java.util.List;
-import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,18 +20,14 @@ final class MissQueue {
 
     private final Env env;
     private final DiskPace pace;
-    private final Queue<Miss> waiting = new ArrayDeque<>();
+    private final MissList waiting = new MissList();
     private int readerCount;
 
     /** The readers that have yet to take their first miss. */
     private int startingCount;
 
-    private long takenCount;
-
-    /** The count of taken misses that {@link #wantsReader} saw last, and since when it has seen that count. */
-    private long seenCount;
-
-    private long seenNs;
+    /** When a reader was last started, or has last taken a miss. */
+    private long movedNs;
 
     MissQueue(final Env env, final DiskPace pace) {
         this.env = env;
@@ -42,12 +35,12 @@ final class MissQueue {
     }
 
     /** False, and takes none, if too many wait. Only those before these count, so that no frame is too large for an idle node. */
-    synchronized boolean tryAdd(final List<Miss> misses) {
+    synchronized boolean tryAdd(final MissList misses) {
         if (waiting.size() >= MAX_WAITING) {
             return false;
         }
-        for (int i = 0; i < misses.size(); i++) {
-            waiting.add(misses.get(i));
+        for (Miss miss = misses.poll(); miss != null; miss = misses.poll()) {
+            waiting.add(miss);
         }
         return true;
     }
@@ -58,17 +51,13 @@ final class MissQueue {
             return false;
         }
         final long nowNs = env.nowNs();
-        if (seenCount != takenCount) {
-            seenCount = takenCount;
-            seenNs = nowNs;
-        }
         final boolean isWanted = pace.isSlow()
                 ? startingCount < waiting.size()
-                : readerCount <= waiting.size() / MISSES_PER_FAST_READER || nowNs - seenNs > STUCK_NS;
+                : readerCount <= waiting.size() / MISSES_PER_FAST_READER || nowNs - movedNs > STUCK_NS;
         if (isWanted) {
             readerCount++;
             startingCount++;
-            seenNs = nowNs;
+            movedNs = nowNs;
         }
         return isWanted;
     }
@@ -80,7 +69,7 @@ final class MissQueue {
 
     /** Null if none waits. */
     synchronized @Nullable Miss take() {
-        takenCount++;
+        movedNs = env.nowNs();
         return waiting.poll();
     }
 
@@ -93,14 +82,9 @@ final class MissQueue {
         return true;
     }
 
-    /** For a reader that could not be started, or cannot go on. Returns the misses that no other will take. */
-    synchronized List<Miss> giveUp() {
+    /** For a reader that could not be started, or cannot go on. Returns the first of the misses that no other will take. */
+    synchronized @Nullable Miss giveUp() {
         readerCount--;
-        if (readerCount > 0) {
-            return List.of();
-        }
-        final List<Miss> rest = List.copyOf(waiting);
-        waiting.clear();
-        return rest;
+        return readerCount > 0 ? null : waiting.removeAll();
     }
 }

@@ -4,8 +4,6 @@ import io.quorate.node.NodeReply;
 import io.quorate.node.internal.ReplyBatch;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -27,7 +25,7 @@ final class Reads implements DiskReaders.Work {
     /** What one thread has done lately. */
     private static final class Caller {
         private boolean isInFrame;
-        private List<Miss> gathered = new ArrayList<>();
+        private final MissList gathered = new MissList();
         private int penalty;
         private int looksToSkip;
 
@@ -56,6 +54,7 @@ final class Reads implements DiskReaders.Work {
     private final LookupPool lookups;
     private final Damages damages;
     private final DiskWork work;
+    private final Env env;
     private final DiskPace pace;
     private final DiskReaders readers;
 
@@ -74,6 +73,7 @@ final class Reads implements DiskReaders.Work {
         this.lookups = lookups;
         this.damages = damages;
         this.work = work;
+        this.env = env;
         this.pace = new DiskPace(env);
         this.readers = new DiskReaders(env, pace, this, threads);
     }
@@ -158,31 +158,34 @@ final class Reads implements DiskReaders.Work {
     }
 
     private void handOver(final Caller caller) {
-        final List<Miss> misses = caller.gathered;
-        if (!misses.isEmpty()) {
-            // A refusal may cause the next read on this thread.
-            caller.gathered = new ArrayList<>();
-            readers.submit(misses);
+        if (!caller.gathered.isEmpty()) {
+            readers.submit(caller.gathered);
         }
     }
 
     /** For the {@link Committer}. */
     ReadAhead newReadAhead() {
-        return new ReadAhead(pace, readers.executor(), this::loadBlocksOf);
+        // With a pace of its own, since its keys may be in memory while those of gets are not.
+        final DiskPace own = new DiskPace(env);
+        return new ReadAhead(own, readers.executor(), place -> loadBlocksOf(place, own));
     }
 
-    private void loadBlocksOf(final byte[] place) {
+    private void loadBlocksOf(final byte[] place, final DiskPace ofWrites) {
         if (users.enter()) {
-            final long beganNs = pace.beginLookup();
+            final long beganNs = ofWrites.beginLookup();
             try {
                 database.db().get(database.everywhere(), place, new byte[0]);
             } catch (final RocksDBException e) {
                 LOG.debug("a key cannot be read ahead; its write reports that", e);
             } finally {
-                pace.endLookup(beganNs);
+                ofWrites.endLookup(beganNs);
                 users.leave();
             }
         }
+    }
+
+    void lookAfterReaders() {
+        readers.startReaders();
     }
 
     void finish() {
@@ -222,13 +225,13 @@ final class Reads implements DiskReaders.Work {
     }
 
     @Override
-    public void answer(final List<Miss> misses) {
+    public void answer(final MissList misses) {
         final ReplyBatch replies = callers.get().replies();
         replies.begin();
         // An answer may cause another read, such as that of an atomic key's second record.
         beginFrame();
         try {
-            for (final Miss miss : misses) {
+            for (Miss miss = misses.poll(); miss != null; miss = misses.poll()) {
                 if (miss.isTooLate) {
                     refuseAsClosed(miss.reply);
                 } else {
@@ -244,12 +247,21 @@ final class Reads implements DiskReaders.Work {
     private void answer(final NodeReply reply, final @Nullable Throwable problem) {
         if (problem == null) {
             reply.complete();
-        } else if (problem instanceof RocksDBException || problem instanceof DamagedRecordException) {
-            reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_NODE_FAULT, damages.tell((Exception) problem));
-        } else {
-            LOG.error("a read from the disk failed", problem);
-            reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, "the read failed: " + problem);
+            return;
         }
+        final boolean isDamage = problem instanceof RocksDBException || problem instanceof DamagedRecordException;
+        String detail = "the read failed";
+        try {
+            if (isDamage) {
+                detail = damages.tell((Exception) problem);
+            } else {
+                LOG.error("a read from the disk failed", problem);
+                detail += ": " + problem;
+            }
+        } catch (final OutOfMemoryError e) {
+            detail = "the read failed, and the node is out of memory";
+        }
+        reply.fail(isDamage ? ReplicaListener.REFUSED : ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, detail);
     }
 
     static void refuseAsClosed(final NodeReply reply) {

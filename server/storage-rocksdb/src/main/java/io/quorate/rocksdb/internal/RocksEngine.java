@@ -121,6 +121,7 @@ final class RocksEngine implements StorageEngine, Prefetcher {
             keeper.scheduleWithFixedDelay(this::syncNow, everyNs, everyNs, TimeUnit.NANOSECONDS);
         }
         stallTimer.scheduleWithFixedDelay(stalls::tick, DiskWatch.TICK_MS, DiskWatch.TICK_MS, TimeUnit.MILLISECONDS);
+        stallTimer.scheduleWithFixedDelay(reads::lookAfterReaders, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(this::lookAfterFolder, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(this::lookAfterFiles, FILES_MS, FILES_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(

@@ -13,7 +13,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,9 +34,10 @@ final class DiskReadersTest implements DiskReaders.Work {
     }
 
     @Override
-    public void answer(final List<Miss> misses) {
+    public void answer(final MissList misses) {
         if (!misses.isEmpty()) {
             answerSizes.add(misses.size());
+            misses.removeAll();
         }
     }
 
@@ -75,10 +75,9 @@ final class DiskReadersTest implements DiskReaders.Work {
         readers.submit(misses(1, 1));
         Poll.until("the reader waits", () -> hangingCount.get() == 1);
 
-        for (int i = 0; i < 2; i++) {
-            readers.submit(misses(0, 1));
-            env.advanceNs(10_000_000);
-        }
+        readers.submit(misses(0, 2));
+        env.advanceNs(10_000_000);
+        readers.startReaders();
 
         Poll.until("the later misses are answered", () -> answerSizes.equals(List.of(2)));
     }
@@ -91,9 +90,11 @@ final class DiskReadersTest implements DiskReaders.Work {
         assertFalse(queue.tryAdd(misses(0, 1)));
     }
 
-    private static List<Miss> misses(final long token, final int count) {
-        return Stream.generate(() -> new Miss(token, new byte[0], 0, 0, true, new NodeReply()))
-                .limit(count)
-                .toList();
+    private static MissList misses(final long token, final int count) {
+        final MissList misses = new MissList();
+        for (int i = 0; i < count; i++) {
+            misses.add(new Miss(token, new byte[0], 0, 0, true, new NodeReply()));
+        }
+        return misses;
     }
 }

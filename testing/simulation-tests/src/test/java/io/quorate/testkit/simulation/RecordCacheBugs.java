@@ -20,6 +20,8 @@ final class RecordCacheBugs {
     private static final Check COLD_READS =
             script(RecordCacheStressTest.class, "shouldMissNothingThatWasAcknowledgedWhenReadersFillTheCache");
 
+    private static final Check WRAP = script(RecordCacheStressTest.class, "shouldShowWholeValuesWhenTheCacheFillsAmidWrites");
+
     private static final Check GROWTH = script(RecordCacheStressTest.class, "shouldShowNoDroppedKeyWhenTheCacheGrows");
 
     /** Some bugs show only if a thread pauses at the right place, which the scheduler alone does not cause in every run. */
@@ -66,12 +68,16 @@ final class RecordCacheBugs {
             bug(
                     "FILL_WITH_A_STAMP_FROM_AFTER_THE_LOOKUP",
                     COLD_READS,
+                    in("Reads", "miss.stamp,", "RecordCache.HIT - 1,"),
                     in(
-                            "Reads",
-                            "miss.stamp,",
-                            "((java.util.function.LongSupplier) () -> { " + PAUSE + " return cache.show("
-                                    + "RecordCache.hashOf(miss.token, miss.key, miss.keyLength), miss.key, miss.keyLength,"
-                                    + " new NodeReply(), false); }).getAsLong(),")),
+                            "RecordCache",
+                            "if ((int) stamp != 0 ||",
+                            "if (stamp == HIT - 1) { " + PAUSE + " fill(hash, segmentOf(hash).stamps[stampOf(hash)], key, keyLength, record, wantValue); return; }"
+                                    + " if ((int) stamp != 0 ||")),
+            bug(
+                    "OVERWRITTEN_RECORD_COUNTS_AS_INTACT",
+                    WRAP,
+                    in("CacheSegment", "end - start <= (long) ringPages << CachePages.SHIFT", "end - start <= (ringPages + 1L) << CachePages.SHIFT")),
             bug("PLACE_REUSED_FOR_A_LONGER_RECORD", READS, in("CacheSegment", "&& length <= placeLengthOf(last)", "")),
             bug(
                     "ABSENCE_OUTLASTS_A_WRITE",

@@ -12,12 +12,16 @@ import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
 import io.quorate.node.internal.Nodes;
+import io.quorate.node.internal.memory.KeyBatch;
+import io.quorate.node.internal.memory.Prefetcher;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.rocksdb.internal.RocksEngines;
 import io.quorate.testkit.FakeEnv;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.TestReply;
+import io.quorate.time.Env;
+import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.version.Version;
 import java.io.IOException;
@@ -64,6 +68,7 @@ final class RecordCacheStressTest {
     private final AtomicLongArray known = new AtomicLongArray(HOT_KEYS);
 
     private long cacheBytes = DiskOptions.LEAST_RECORD_CACHE_BYTES;
+    private Env env = new FakeEnv();
     private StorageEngine engine;
     private StorageNode node;
 
@@ -89,7 +94,9 @@ final class RecordCacheStressTest {
             final CompletableFuture<TestReply> hot = send(TestRequest.read(key(key)));
             engine.endFrame();
             await(cold);
-            noteShown("a read in a frame", key, before, await(hot).timestamp());
+            final TestReply reply = await(hot);
+            assertTrue(reply.timestamp() == 0 || Arrays.equals(value(key, reply.timestamp()), reply.value()), "a torn value, seed " + seed);
+            noteShown("a read in a frame", key, before, reply.timestamp());
         };
         race(List.of(random -> writeSteps(0), random -> writeSteps(1)), List.of(reader, reader, reader));
     }
@@ -163,6 +170,44 @@ final class RecordCacheStressTest {
         race(List.of(grower, random -> writeSteps(0), random -> writeSteps(1)), List.of(reader));
     }
 
+    /** Large values fill the rings and then wrap them, while frames fetch ahead. The clock runs, so that several readers take misses. */
+    @Test
+    void shouldShowWholeValuesWhenTheCacheFillsAmidWrites() throws Exception {
+        cacheBytes = 16 << 20;
+        env = new SystemEnv("cache-stress");
+        final int first = 100;
+        final int count = 2_000;
+        final AtomicInteger written = new AtomicInteger();
+        final Consumer<Random> writer = random -> {
+            assertTrue(engine.cacheFill() < 1);
+            for (int step = 0; step < 4 * count; step++) {
+                final int key = first + (step < count ? step : random.nextInt(count));
+                final byte[] value = new byte[2_000 + step];
+                Arrays.fill(value, (byte) key);
+                await(send(TestRequest.store(key(key), value, new Version(value.length, 1))));
+                written.set(Math.min(count, step + 1));
+            }
+            assertEquals(1, engine.cacheFill(), 0.2, "seed " + seed);
+        };
+        final Consumer<Random> reader = random -> {
+            final int key = first + random.nextInt(Math.max(1, written.get()));
+            final KeyBatch ahead = new KeyBatch();
+            ahead.reset(ByteBuffer.wrap(key(key)));
+            ahead.add(0, Integer.BYTES, true);
+            ahead.addAtomic(0, Integer.BYTES);
+            ((Prefetcher) engine).prefetch(ahead);
+            final TestReply reply = await(send(TestRequest.read(key(key))));
+            final byte[] expected = new byte[(int) Math.min(reply.timestamp(), 1 << 20)];
+            Arrays.fill(expected, (byte) key);
+            assertTrue(Arrays.equals(expected, reply.value()), "a torn value, seed " + seed);
+        };
+        try {
+            race(List.of(writer, random -> writeSteps(0)), List.of(reader, reader));
+        } finally {
+            env.close();
+        }
+    }
+
     private CompletableFuture<TestReply> writeThenRead(final int written, final int read) {
         return send(store(written, 1)).thenCompose(stored -> send(TestRequest.readVersion(key(read))));
     }
@@ -233,7 +278,7 @@ final class RecordCacheStressTest {
         final Path folder = Files.createTempDirectory("quorate-cache-stress");
         final DiskOptions options =
                 new DiskOptions(SyncMode.ALWAYS, DiskOptions.LEAST_MEMORY_BYTES, why -> {}).withRecordCache(cacheBytes);
-        engine = new RocksEngines().open(folder.resolve("data"), CONFIG, options, new FakeEnv());
+        engine = new RocksEngines().open(folder.resolve("data"), CONFIG, options, env);
         node = new StorageNode(CONFIG, engine, new FakeEnv());
         try {
             for (int cold = 1; cold <= COLD_KEYS; cold++) {
