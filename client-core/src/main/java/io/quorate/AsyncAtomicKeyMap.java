@@ -4,6 +4,8 @@ import static io.quorate.ApiFutures.converted;
 import static io.quorate.ApiFutures.started;
 import static io.quorate.ApiFutures.withoutResult;
 
+import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.version.Version;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -80,5 +82,51 @@ record AsyncAtomicKeyMap<V>(AtomicCalls calls, MapFormat<V> format) implements A
 
     private AsyncAtomicKeys keys() {
         return new AsyncAtomicKeys(calls);
+    }
+
+    @Override
+    public CompletableFuture<Optional<MapEntry<V>>> getEntry(final String key) {
+        return converted(() -> calls.get(format.key(key)), found -> format.entryOf(key, found));
+    }
+
+    @Override
+    public CompletableFuture<Map<String, MapEntry<V>>> getEntries(final Collection<String> names) {
+        return started(() -> {
+            final MapBatch<V> batch = new MapBatch<>(format, names);
+            return converted(() -> calls.batches().getAllForMap(batch.entries()), batch::atomicEntries);
+        });
+    }
+
+    @Override
+    public CompletableFuture<ScanPage<MapEntry<V>>> scan(final ScanOptions options) {
+        return started(() -> calls.scans().page(format.prefix(), options, format::entryOf));
+    }
+
+    @Override
+    public CompletableFuture<MapResult<V>> putIfAbsentEntry(final String key, final V value) {
+        return converted(
+                () -> calls.put(format.key(key), format.encode(value).clone(), Changes::ifAbsent),
+                result -> format.resultOf(key, result));
+    }
+
+    @Override
+    public CompletableFuture<MapResult<V>> updateEntry(final String key, final UnaryOperator<@Nullable V> function) {
+        return converted(
+                () -> calls.updateVersioned(format.key(key), format.onBytes(key, function)),
+                result -> format.resultOf(key, result));
+    }
+
+    @Override
+    public CompletableFuture<MapResult<V>> replace(final String key, final V value, final Version expected) {
+        return converted(
+                () -> calls.replaceVersioned(format.key(key), expected, format.replacing(key, value)),
+                result -> format.resultOf(key, result));
+    }
+
+    @Override
+    public CompletableFuture<MapResult<V>> delete(final String key, final Version expected) {
+        return converted(
+                () -> calls.change(format.key(key), null, Changes.ifVersion(expected, Changes.DELETE)),
+                result -> format.resultOf(key, result));
     }
 }

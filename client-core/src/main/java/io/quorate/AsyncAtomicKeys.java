@@ -2,6 +2,7 @@ package io.quorate;
 
 import static io.quorate.ApiFutures.started;
 
+import io.quorate.call.internal.Values;
 import io.quorate.error.InDoubtException;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.version.Version;
@@ -128,6 +129,31 @@ public final class AsyncAtomicKeys {
      */
     public CompletableFuture<List<KeyResult<AtomicValue>>> getAllBytes(final List<byte[]> keys) {
         return calls.batches().getAll(ByteEntries.copyOf(keys));
+    }
+
+    /**
+     * Reads one page of {@link AtomicKeys#scan(String)}. On Redis, that page has all entries.
+     *
+     * @param prefix text that the keys begin with; empty for all
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the page, with the cursor of the next
+     * @throws IllegalArgumentException if the cursor belongs to another part
+     * @since 0.10.0
+     */
+    public CompletableFuture<ScanPage<KeyEntry>> scan(final String prefix, final ScanOptions options) {
+        return started(() -> scan(Values.encode("prefix", prefix), options));
+    }
+
+    /**
+     * Like {@link #scan(String, ScanOptions)}, for a prefix of bytes.
+     *
+     * @param prefix bytes that the keys begin with
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the page, with the cursor of the next
+     * @since 0.10.0
+     */
+    public CompletableFuture<ScanPage<KeyEntry>> scan(final byte[] prefix, final ScanOptions options) {
+        return calls.scans().page(prefix, options, ScanCalls::entryOf);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate;
 
+import io.quorate.version.Version;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,4 +52,53 @@ public interface AsyncAtomicMap<V> extends AsyncQuorateMap<V> {
      * @return a future of its end
      */
     CompletableFuture<@Nullable Void> setAll(Map<String, V> entries);
+
+    /**
+     * Like {@link AtomicMap#putIfAbsentEntry}.
+     *
+     * @param key without the prefix
+     * @param value not null
+     * @return whether it was applied, and what the key holds and held
+     * @since 0.10.0
+     */
+    default CompletableFuture<MapResult<V>> putIfAbsentEntry(final String key, final V value) {
+        throw MapFormat.lackedBy(this, "putIfAbsentEntry");
+    }
+
+    /**
+     * Like {@link AtomicMap#updateEntry}.
+     *
+     * @param key without the prefix
+     * @param function takes the present value, or null; returns the new one, or null to delete it
+     * @return whether it was applied, and what the key holds and held
+     * @since 0.10.0
+     */
+    default CompletableFuture<MapResult<V>> updateEntry(final String key, final UnaryOperator<@Nullable V> function) {
+        throw MapFormat.lackedBy(this, "updateEntry");
+    }
+
+    /**
+     * Like {@link AtomicMap#replace}.
+     *
+     * @param key without the prefix
+     * @param value not null
+     * @param expected the version of an entry
+     * @return whether it was applied, and what the key holds and held
+     * @since 0.10.0
+     */
+    default CompletableFuture<MapResult<V>> replace(final String key, final V value, final Version expected) {
+        throw MapFormat.lackedBy(this, "replace");
+    }
+
+    /**
+     * Like {@link AtomicMap#delete(String, Version)}.
+     *
+     * @param key without the prefix
+     * @param expected the version of an entry
+     * @return whether it was applied, and what the key holds and held
+     * @since 0.10.0
+     */
+    default CompletableFuture<MapResult<V>> delete(final String key, final Version expected) {
+        throw MapFormat.lackedBy(this, "delete");
+    }
 }

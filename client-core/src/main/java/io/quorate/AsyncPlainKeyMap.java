@@ -52,4 +52,22 @@ record AsyncPlainKeyMap<V>(AsyncQuorateClient client, MapFormat<V> format) imple
             return withoutResult(() -> client.futures().deletes(batch.entries(), WITHOUT_PREVIOUS));
         });
     }
+
+    @Override
+    public CompletableFuture<Optional<MapEntry<V>>> getEntry(final String key) {
+        return converted(() -> client.get(format.key(key)), found -> format.entryOf(key, found));
+    }
+
+    @Override
+    public CompletableFuture<Map<String, MapEntry<V>>> getEntries(final Collection<String> names) {
+        return started(() -> {
+            final MapBatch<V> batch = new MapBatch<>(format, names);
+            return converted(() -> client.getAllBytes(batch.keys(), CallOptions.DEFAULT), batch::plainEntries);
+        });
+    }
+
+    @Override
+    public CompletableFuture<ScanPage<MapEntry<V>>> scan(final ScanOptions options) {
+        return started(() -> client.scans().page(format.prefix(), options, format::entryOf));
+    }
 }

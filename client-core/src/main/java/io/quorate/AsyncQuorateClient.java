@@ -2,6 +2,7 @@ package io.quorate;
 
 import static io.quorate.ApiFutures.started;
 
+import io.quorate.call.internal.Values;
 import io.quorate.version.Version;
 import java.util.Collection;
 import java.util.List;
@@ -319,6 +320,35 @@ public final class AsyncQuorateClient {
      */
     public CompletableFuture<Version> purge(final byte[] key, final Version version, final CallOptions options) {
         return futures.purge(key, version, options);
+    }
+
+    /**
+     * Reads one page of {@link QuorateClient#scan(String)}. On Redis, that page has all entries.
+     *
+     * @param prefix text that the keys begin with; empty for all
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the page, with the cursor of the next
+     * @throws IllegalArgumentException if the cursor belongs to another part
+     * @since 0.10.0
+     */
+    public CompletableFuture<ScanPage<KeyEntry>> scan(final String prefix, final ScanOptions options) {
+        return started(() -> scan(Values.encode("prefix", prefix), options));
+    }
+
+    /**
+     * Like {@link #scan(String, ScanOptions)}, for a prefix of bytes.
+     *
+     * @param prefix bytes that the keys begin with
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the page, with the cursor of the next
+     * @since 0.10.0
+     */
+    public CompletableFuture<ScanPage<KeyEntry>> scan(final byte[] prefix, final ScanOptions options) {
+        return scans().page(prefix, options, ScanCalls::entryOf);
+    }
+
+    ScanCalls scans() {
+        return ScanCalls.ofPlainKeys(futures.calls());
     }
 
     /**

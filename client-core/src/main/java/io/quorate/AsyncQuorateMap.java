@@ -65,4 +65,37 @@ public interface AsyncQuorateMap<V> {
      * @return a future of its end
      */
     CompletableFuture<@Nullable Void> deleteAll(Collection<String> keys);
+
+    /**
+     * Like {@link QuorateMap#getEntry}.
+     *
+     * @param key without the prefix
+     * @return the entry, if there is one
+     * @since 0.10.0
+     */
+    default CompletableFuture<Optional<MapEntry<V>>> getEntry(final String key) {
+        throw MapFormat.lackedBy(this, "getEntry");
+    }
+
+    /**
+     * Like {@link QuorateMap#getEntries}.
+     *
+     * @param keys the keys
+     * @return the keys that have a value, in the order given
+     * @since 0.10.0
+     */
+    default CompletableFuture<Map<String, MapEntry<V>>> getEntries(final Collection<String> keys) {
+        throw MapFormat.lackedBy(this, "getEntries");
+    }
+
+    /**
+     * Reads one page of {@link QuorateMap#entries()}.
+     *
+     * @param options the part, the cursor, and the timeout of a page
+     * @return the page, with the cursor of the next
+     * @since 0.10.0
+     */
+    default CompletableFuture<ScanPage<MapEntry<V>>> scan(final ScanOptions options) {
+        throw MapFormat.lackedBy(this, "scan");
+    }
 }

@@ -20,6 +20,7 @@ import io.quorate.quorum.internal.atomic.Lineage;
 import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.transport.AtomicStates;
+import io.quorate.transport.internal.fields.PageTerms;
 import io.quorate.transport.internal.fields.SpaceShare;
 import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
@@ -129,6 +130,10 @@ record AtomicCalls(
         return new AtomicBatches(this);
     }
 
+    ScanCalls scans() {
+        return new ScanCalls(calls, PageTerms.ATOMIC, options);
+    }
+
     AtomicEngine engine() {
         return calls.engine().part(AtomicEngine.class);
     }
@@ -182,6 +187,19 @@ record AtomicCalls(
         final Change change = present -> updateBy(function.apply(present == null ? null : present.version()))
                 .editOf(present);
         return change(key, null, engine().guarded(change));
+    }
+
+    /** A replace whose value is made of the stored one. As a put does, and unlike an update, it gives the key the TTL of this view. */
+    CallFuture<AtomicResult> replaceVersioned(
+            final byte[] key,
+            final Version expected,
+            final Function<@Nullable Version, UnaryOperator<byte @Nullable []>> function) {
+        final Change change = present -> {
+            final Change.Edit edit =
+                    Objects.requireNonNull(updateBy(function.apply(expected)).editOf(present));
+            return Changes.put(Objects.requireNonNull(edit.value()), ttl).editOf(present);
+        };
+        return change(key, null, engine().guarded(Changes.ifVersion(expected, change)));
     }
 
     private Change updateBy(final UnaryOperator<byte @Nullable []> function) {

@@ -2,6 +2,7 @@ package io.quorate;
 
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.CallFuture;
+import io.quorate.call.internal.Values;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Changes;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,6 +159,45 @@ public final class AtomicKeys {
      */
     public List<KeyResult<AtomicValue>> getAllBytes(final List<byte[]> keys) {
         return await("getAllBytes", () -> calls.batches().getAll(ByteEntries.copyOf(keys)));
+    }
+
+    /**
+     * Walks over the atomic keys, as {@link QuorateClient#scan(String)} does over the plain ones. Held leases are among them; expired keys are not.
+     *
+     * @param prefix text that the keys begin with; empty for all. The nodes read all keys, whatever it is
+     * @return a lazy stream, in no order. It blocks for each page, and throws what a get throws. Close it
+     * @since 0.10.0
+     */
+    public Stream<KeyEntry> scan(final String prefix) {
+        return scan(prefix, ScanOptions.DEFAULT);
+    }
+
+    /**
+     * Like {@link #scan(String)}, with options.
+     *
+     * @param prefix text that the keys begin with
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the entries
+     * @since 0.10.0
+     */
+    public Stream<KeyEntry> scan(final String prefix, final ScanOptions options) {
+        return scan(Values.encode("prefix", prefix), options);
+    }
+
+    /**
+     * Like {@link #scan(String, ScanOptions)}, for a prefix of bytes.
+     *
+     * @param prefix bytes that the keys begin with
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the entries
+     * @since 0.10.0
+     */
+    public Stream<KeyEntry> scan(final byte[] prefix, final ScanOptions options) {
+        return scans().stream(prefix, options, ScanCalls::entryOf);
+    }
+
+    ScanCalls scans() {
+        return calls.scans();
     }
 
     /**

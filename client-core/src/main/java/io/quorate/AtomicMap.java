@@ -1,5 +1,6 @@
 package io.quorate;
 
+import io.quorate.version.Version;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -49,4 +50,54 @@ public interface AtomicMap<V> extends QuorateMap<V> {
      * @since 0.7.0
      */
     void setAll(Map<String, V> entries);
+
+    /**
+     * Like {@link #putIfAbsent}, but tells the value that is present.
+     *
+     * @param key without the prefix
+     * @param value not null
+     * @return whether it was applied, and what the key holds and held
+     * @since 0.10.0
+     */
+    default MapResult<V> putIfAbsentEntry(final String key, final V value) {
+        throw MapFormat.lackedBy(this, "putIfAbsentEntry");
+    }
+
+    /**
+     * Like {@link #update}, but also tells the previous value, and the versions.
+     *
+     * @param key without the prefix
+     * @param function takes the present value, or null; returns the new one, or null to delete it
+     * @return whether it was applied, and what the key holds and held
+     * @since 0.10.0
+     */
+    default MapResult<V> updateEntry(final String key, final UnaryOperator<@Nullable V> function) {
+        throw MapFormat.lackedBy(this, "updateEntry");
+    }
+
+    /**
+     * Writes a value if the key still has a version. As {@link #update} does, it keeps the stored properties that the codec does not know, and fails
+     * if the stored value cannot be decoded. The key gets the TTL of this map.
+     *
+     * @param key without the prefix
+     * @param value not null
+     * @param expected the version of an entry
+     * @return whether it was applied, and what the key holds and held
+     * @since 0.10.0
+     */
+    default MapResult<V> replace(final String key, final V value, final Version expected) {
+        throw MapFormat.lackedBy(this, "replace");
+    }
+
+    /**
+     * Deletes a value if the key still has a version.
+     *
+     * @param key without the prefix
+     * @param expected the version of an entry
+     * @return whether it was applied, and what the key holds and held
+     * @since 0.10.0
+     */
+    default MapResult<V> delete(final String key, final Version expected) {
+        throw MapFormat.lackedBy(this, "delete");
+    }
 }

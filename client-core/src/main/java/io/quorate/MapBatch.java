@@ -62,12 +62,20 @@ final class MapBatch<V> {
         return decode(results, format::decode);
     }
 
-    private <T> Map<String, V> decode(
-            final List<KeyResult<T>> results, final BiFunction<String, T, Optional<V>> decoder) {
+    Map<String, MapEntry<V>> plainEntries(final List<KeyResult<GetResult>> results) {
+        return decode(results, format::entryOf);
+    }
+
+    Map<String, MapEntry<V>> atomicEntries(final List<KeyResult<AtomicValue>> results) {
+        return decode(results, format::entryOf);
+    }
+
+    private <T, E> Map<String, E> decode(
+            final List<KeyResult<T>> results, final BiFunction<String, T, Optional<E>> decoder) {
         if (!results.stream().allMatch(KeyResult::isOk)) {
             throw BatchFailures.ofReads(what(), names, results);
         }
-        final Map<String, V> found = new LinkedHashMap<>();
+        final Map<String, E> found = new LinkedHashMap<>();
         for (int i = 0; i < names.size(); i++) {
             final String name = names.get(i);
             decoder.apply(name, results.get(i).orElseThrow()).ifPresent(value -> found.put(name, value));

@@ -5,12 +5,17 @@ import io.quorate.error.ErrorDetails;
 import io.quorate.error.Outcome;
 import io.quorate.error.RedactedException;
 import io.quorate.error.UndecodableValueException;
+import io.quorate.scan.internal.FoundKey;
 import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +40,52 @@ record MapFormat<V>(String name, Codec<V> codec) {
 
     byte[] key(final String key) {
         return Values.encode("key", name + SEPARATOR + Objects.requireNonNull(key, "key"));
+    }
+
+    byte[] prefix() {
+        return key("");
+    }
+
+    /** Null for a key that is no text, which no call of a map can have written, or can name. */
+    @Nullable
+    MapEntry<V> entryOf(final FoundKey found) {
+        final String whole = new String(found.key(), StandardCharsets.UTF_8);
+        if (!Arrays.equals(found.key(), whole.getBytes(StandardCharsets.UTF_8))) {
+            return null;
+        }
+        return entryOf(whole.substring(name.length() + 1), found.value(), found.version(), found.expiresAt());
+    }
+
+    Optional<MapEntry<V>> entryOf(final String key, final GetResult result) {
+        return result.found()
+                ? Optional.of(entryOf(key, result.value(), Objects.requireNonNull(result.version()), null))
+                : Optional.empty();
+    }
+
+    Optional<MapEntry<V>> entryOf(final String key, final AtomicValue value) {
+        return value.found()
+                ? Optional.of(entryOf(key, value.bytes(), Objects.requireNonNull(value.version()), value.expiresAt()))
+                : Optional.empty();
+    }
+
+    private MapEntry<V> entryOf(
+            final String key, final byte @Nullable [] bytes, final Version version, final @Nullable Instant expiresAt) {
+        // A copy each time, since a codec may keep its array.
+        final Supplier<V> value = () -> decode(key, bytes == null ? null : bytes.clone(), version)
+                .orElseThrow(
+                        () -> new IllegalStateException("a scan of keys alone has no values: leave out keysOnly()"));
+        return new MapEntry<>(key, value, version, expiresAt);
+    }
+
+    MapResult<V> resultOf(final String key, final AtomicResult result) {
+        return new MapResult<>(result.applied(), entryOf(key, result.value()), entryOf(key, result.previous()));
+    }
+
+    /** For a replace. The stored value is read as for an update, so that the codec can keep what its class does not know. */
+    Function<@Nullable Version, UnaryOperator<byte @Nullable []>> replacing(final String key, final V value) {
+        // Encoded now, since the caller may change the object while the call is under way.
+        final byte[] encoded = encodeUpdate(key, null, value);
+        return onBytes(key, stored -> codec.decode(encoded.clone()));
     }
 
     byte[] encode(final V value) {
@@ -101,5 +152,10 @@ record MapFormat<V>(String name, Codec<V> codec) {
                     e.key(),
                     new ErrorDetails(Outcome.INDETERMINATE, result.value().version(), false, List.of(), e.getCause()));
         }
+    }
+
+    /** A fake map for tests need not implement what its tests do not call. */
+    static UnsupportedOperationException lackedBy(final Object map, final String method) {
+        return new UnsupportedOperationException(map.getClass().getName() + " does not implement " + method);
     }
 }

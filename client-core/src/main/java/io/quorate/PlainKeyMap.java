@@ -3,6 +3,7 @@ package io.quorate;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A map over a client's plain keys.
@@ -46,5 +47,21 @@ record PlainKeyMap<V>(QuorateClient client, MapFormat<V> format) implements Quor
     public void deleteAll(final Collection<String> names) {
         final MapBatch<V> batch = new MapBatch<>(format, names);
         client.awaitBatch("deleteAll", futures -> futures.deletes(batch.entries(), WITHOUT_PREVIOUS));
+    }
+
+    @Override
+    public Optional<MapEntry<V>> getEntry(final String key) {
+        return format.entryOf(key, client.get(format.key(key)));
+    }
+
+    @Override
+    public Map<String, MapEntry<V>> getEntries(final Collection<String> names) {
+        final MapBatch<V> batch = new MapBatch<>(format, names);
+        return batch.plainEntries(client.getAllBytes(batch.keys(), CallOptions.DEFAULT));
+    }
+
+    @Override
+    public Stream<MapEntry<V>> entries(final ScanOptions options) {
+        return client.scans().stream(format.prefix(), options, format::entryOf);
     }
 }

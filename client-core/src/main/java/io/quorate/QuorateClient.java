@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A client for a replicated key-value cluster. It places each key on a consistent-hash ring, sends requests straight to the key's N replicas,
@@ -666,6 +667,46 @@ public final class QuorateClient implements AutoCloseable {
     public List<KeyResult<DeleteResult>> deleteAllBytes(final List<byte[]> keys, final CallOptions options) {
         blocking.check("deleteAllBytes");
         return blocking.await(futures.deleteAll(keys, options), futures.timeoutNs(options), "deleteAllBytes");
+    }
+
+    /**
+     * Walks over the plain keys, by quorum. A key that exists during the whole scan appears exactly once, and one that was deleted before does not.
+     * Each value is one that a get could have returned meanwhile. It is no snapshot. Memory is constant, except on Redis.
+     *
+     * @param prefix text that the keys begin with; empty for all. The nodes read all keys, whatever it is
+     * @return a lazy stream, in no order. It blocks for each page, and throws what a get throws. Close it
+     * @since 0.10.0
+     */
+    public Stream<KeyEntry> scan(final String prefix) {
+        return scan(prefix, ScanOptions.DEFAULT);
+    }
+
+    /**
+     * Like {@link #scan(String)}, with options.
+     *
+     * @param prefix text that the keys begin with
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the entries
+     * @since 0.10.0
+     */
+    public Stream<KeyEntry> scan(final String prefix, final ScanOptions options) {
+        return scan(Values.encode("prefix", prefix), options);
+    }
+
+    /**
+     * Like {@link #scan(String, ScanOptions)}, for a prefix of bytes.
+     *
+     * @param prefix bytes that the keys begin with
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the entries
+     * @since 0.10.0
+     */
+    public Stream<KeyEntry> scan(final byte[] prefix, final ScanOptions options) {
+        return scans().stream(prefix, options, ScanCalls::entryOf);
+    }
+
+    ScanCalls scans() {
+        return ScanCalls.ofPlainKeys(calls);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.quorate;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Typed values under a key prefix: the map {@code users} keeps {@code ada} in the key {@code users/ada}. Get one from
@@ -49,7 +50,7 @@ public interface QuorateMap<V> {
      * @param keys the keys
      * @return the keys that have a value, in the order given
      * @throws io.quorate.error.BatchFailedException if any key fails
-     * @throws io.quorate.error.UndecodableValueException if the codec cannot read what is stored
+     * @throws io.quorate.error.UndecodableValueException if the codec cannot read what is stored; {@link #getEntries} still has the other keys
      * @since 0.7.0
      */
     Map<String, V> getAll(Collection<String> keys);
@@ -71,4 +72,58 @@ public interface QuorateMap<V> {
      * @since 0.7.0
      */
     void deleteAll(Collection<String> keys);
+
+    /**
+     * Reads a key with its version.
+     *
+     * @param key without the prefix
+     * @return the entry, if there is one
+     * @since 0.10.0
+     */
+    default Optional<MapEntry<V>> getEntry(final String key) {
+        throw MapFormat.lackedBy(this, "getEntry");
+    }
+
+    /**
+     * Like {@link #getAll}, with versions. A value that cannot be decoded fails only its own {@link MapEntry#value()}.
+     *
+     * @param keys the keys
+     * @return the keys that have a value, in the order given
+     * @throws io.quorate.error.BatchFailedException if any key fails
+     * @since 0.10.0
+     */
+    default Map<String, MapEntry<V>> getEntries(final Collection<String> keys) {
+        throw MapFormat.lackedBy(this, "getEntries");
+    }
+
+    /**
+     * Walks over the map, with the promise and the cost of {@link QuorateClient#scan(String)}.
+     *
+     * @return a lazy stream, in no order; close it
+     * @since 0.10.0
+     */
+    default Stream<MapEntry<V>> entries() {
+        return entries(ScanOptions.DEFAULT);
+    }
+
+    /**
+     * Like {@link #entries()}, with options.
+     *
+     * @param options the part, the cursor, and the timeout of a page
+     * @return a lazy stream, in no order; close it
+     * @since 0.10.0
+     */
+    default Stream<MapEntry<V>> entries(final ScanOptions options) {
+        throw MapFormat.lackedBy(this, "entries");
+    }
+
+    /**
+     * Like {@link #entries()}, but the nodes send no values.
+     *
+     * @return the keys, without the prefix; close the stream
+     * @since 0.10.0
+     */
+    default Stream<String> keys() {
+        return entries(ScanOptions.DEFAULT.keysOnly()).map(MapEntry::key);
+    }
 }

@@ -38,7 +38,14 @@ public enum NodeFeature {
      *
      * @since 0.8.0
      */
-    SERVES_LIMITERS(32);
+    SERVES_LIMITERS(32),
+
+    /**
+     * It answers {@code ReplicaRequest.SCAN}.
+     *
+     * @since 0.10.0
+     */
+    SCANS(64);
 
     private final long bit;
 

@@ -174,6 +174,30 @@ public final class AtomicStates {
     }
 
     /**
+     * The second half of the version of a state's value.
+     *
+     * @param state has a value
+     * @return its writer ID
+     * @since 0.10.0
+     */
+    public static long valueWriterId(final byte[] state) {
+        return ByteBuffer.wrap(state).getLong(HAS_VALUE_AT + 1 + Long.BYTES);
+    }
+
+    /**
+     * Whether {@link #valueLength} can tell if a state has a value.
+     *
+     * @param state any bytes
+     * @return false for another format, and for a state that is cut off
+     * @since 0.10.0
+     */
+    public static boolean isReadable(final byte[] state) {
+        return state.length > ATTEMPT_COUNT_AT
+                && state[0] == FORMAT
+                && (state[HAS_VALUE_AT] == 0 || valueLength(state) >= 0);
+    }
+
+    /**
      * Whether a set has written a state without a prepare. Its lineage then knows nothing below its own ballot.
      *
      * @param state the value of a state

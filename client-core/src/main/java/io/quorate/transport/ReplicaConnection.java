@@ -85,7 +85,7 @@ public interface ReplicaConnection {
 
     /**
      * Whether it passes on every kind of request to a Quorate node, and lets the node {@linkplain ReplicaRequest#mayBeHeld hold one}
-     * without delaying the others. If not, rivals for an atomic key pause at random instead of queueing, and near caches and watches poll.
+     * without delaying the others. If not, rivals for an atomic key pause at random instead of queueing, near caches and watches poll, and scans fail.
      *
      * @param kind the kind of the held request
      * @return false by default

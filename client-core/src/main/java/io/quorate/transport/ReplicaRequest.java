@@ -70,6 +70,14 @@ public interface ReplicaRequest {
      */
     byte CHANGES = 11;
 
+    /**
+     * Asks for a page of the keys under a prefix, in the order of the ring. It may wait behind other pages, and is sent only on a connection that
+     * {@linkplain ReplicaConnection#carriesHeld carries it}. {@code proto/STREAM.md} has its fields.
+     *
+     * @since 0.10.0
+     */
+    byte SCAN = 12;
+
     /** Flag of a store: the value is a tombstone, {@link #valueLength()} is 0. */
     int FLAG_TOMBSTONE = 1;
 
@@ -260,10 +268,10 @@ public interface ReplicaRequest {
      * Whether a replica may hold a kind of request back on purpose. The wait then says nothing of its health.
      *
      * @param kind the kind of request
-     * @return true for {@link #QUEUED_PREPARE} and {@link #CHANGES}
+     * @return true for {@link #QUEUED_PREPARE}, {@link #CHANGES} and {@link #SCAN}
      * @since 0.7.0
      */
     static boolean mayBeHeld(final byte kind) {
-        return kind == QUEUED_PREPARE || kind == CHANGES;
+        return kind == QUEUED_PREPARE || kind == CHANGES || kind == SCAN;
     }
 }

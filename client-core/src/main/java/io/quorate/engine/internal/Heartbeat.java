@@ -7,6 +7,7 @@ import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.ReadRepairer;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.ring.RingManager;
+import io.quorate.engine.internal.scan.Scans;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.window.Overload;
 import io.quorate.thread.internal.Ownership;
@@ -30,6 +31,7 @@ final class Heartbeat {
     private final AtomicEngine atomic;
     private final OpenBatches batches;
     private final Feeds feeds;
+    private final Scans scans;
     private final KeyWatches watches;
     private final Overload overload;
 
@@ -45,6 +47,7 @@ final class Heartbeat {
             final AtomicEngine atomic,
             final OpenBatches batches,
             final Feeds feeds,
+            final Scans scans,
             final KeyWatches watches,
             final Overload overload,
             final GuardedListener listener,
@@ -56,6 +59,7 @@ final class Heartbeat {
         this.atomic = atomic;
         this.batches = batches;
         this.feeds = feeds;
+        this.scans = scans;
         this.watches = watches;
         this.overload = overload;
 
@@ -96,6 +100,7 @@ final class Heartbeat {
             atomic.tick();
             batches.tick(nowNs);
             feeds.tick();
+            scans.tick();
             watches.tick();
         } catch (final Throwable fault) {
             listener.onFault(TIMER, fault);

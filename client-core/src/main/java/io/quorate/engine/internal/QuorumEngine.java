@@ -31,6 +31,7 @@ import io.quorate.engine.internal.operation.RetryBudget;
 import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.ring.RingManager;
+import io.quorate.engine.internal.scan.Scans;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.SendWindows;
@@ -110,6 +111,7 @@ public final class QuorumEngine implements Engine {
     private final PhaseStart phases;
     private final AtomicEngine atomic;
     private final Feeds feeds;
+    private final Scans scans;
     private final CopyReads copyReads;
     private final KeyWatches watches;
     private final RingManager rings;
@@ -244,10 +246,12 @@ public final class QuorumEngine implements Engine {
         this.copyReads = new CopyReads(env, start, atomic);
         this.watches = new KeyWatches(env, feeds, copyReads);
 
+        this.scans = new Scans(env, topology, transport, listener);
+
         // Nodes and their ring.
         this.rings = newRings(config);
-        this.heartbeat =
-                new Heartbeat(shards, rings, repairer, reads, atomic, batches, feeds, watches, overload, listener, env);
+        this.heartbeat = new Heartbeat(
+                shards, rings, repairer, reads, atomic, batches, feeds, scans, watches, overload, listener, env);
         this.watchdog = new Watchdog(shards.stuck(), atomic, heartbeat, gate, stuckThreads, env);
 
         makeSlots(setup, retryBudget, reads, accounting);
@@ -272,7 +276,7 @@ public final class QuorumEngine implements Engine {
                         listener,
                         watcher,
                         shards,
-                        feeds,
+                        scans.pages().beside(feeds),
                         overload.pressure()),
                 start::longestTimeoutNs,
                 shards::onRingChanged);
@@ -608,8 +612,16 @@ public final class QuorumEngine implements Engine {
         if (type.isInstance(batches)) {
             return type.cast(batches);
         }
-        for (final Object part :
-                List.of(newVersions, feeds, copyReads, watches, rings, overload.pressure(), atomic.background())) {
+        for (final Object part : List.of(
+                start,
+                newVersions,
+                feeds,
+                scans,
+                copyReads,
+                watches,
+                rings,
+                overload.pressure(),
+                atomic.background())) {
             if (type.isInstance(part)) {
                 return type.cast(part);
             }
@@ -655,6 +667,7 @@ public final class QuorumEngine implements Engine {
         shards.beginDrain();
         atomic.background().close();
         watches.close();
+        scans.close();
         atomic.endWaits();
         awaitWhile(this::isBusy, deadlineNs);
         if (deadlineNs - env.nowNs() > 0) {

@@ -4,27 +4,27 @@ package io.quorate.quorum.internal;
  * Tells whether enough replicas have answered. While members change, a key has two placements, and an operation needs its quorum in each; a replica
  * that is in both counts in both.
  *
- * <p><b>Threads.</b> Not thread-safe; belongs to one {@link OperationState}. Replicas are given as bit masks.
+ * <p><b>Threads.</b> Not thread-safe; belongs to one operation. Replicas are given as bit masks.
  *
  * <p>Source: N. Lynch, A. Shvartsman, "RAMBO: A Reconfigurable Atomic Memory Service for Dynamic Networks", DISC 2002.
  */
-final class Quorums {
+public final class Quorums {
 
     private int presentMask;
     /** The replicas before the change that is under way; 0 if there is none. */
     private int formerMask;
 
-    void clear() {
+    public void clear() {
         formerMask = 0;
     }
 
-    void changing(final int present, final int former) {
+    public void changing(final int present, final int former) {
         presentMask = present;
         formerMask = former;
     }
 
     /** Whether these replicas are a quorum of the given size. A placement with fewer replicas than that needs all of them. */
-    boolean areMet(final int replicas, final int size) {
+    public boolean areMet(final int replicas, final int size) {
         return missing(replicas, size) <= 0;
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.time.Env;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,15 @@ final class HeldRequests {
 
     boolean isOn() {
         return timer != null;
+    }
+
+    /** Runs a task on the timer's thread, or rejects it if there is none. */
+    void soon(final Runnable task) {
+        final NodeTimer current = timer;
+        if (current == null) {
+            throw new RejectedExecutionException("the node holds no requests");
+        }
+        current.after(0, task);
     }
 
     long nowNs() {

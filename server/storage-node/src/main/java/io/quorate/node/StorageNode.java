@@ -24,6 +24,7 @@ import io.quorate.transport.internal.fields.SpaceShare;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,7 @@ public final class StorageNode implements AutoCloseable {
     private final HeldRequests held;
     private final KeyQueues queues;
     private final ChangeFeeds feeds;
+    private final ScanPages pages;
     private final RestoreMark restoreMark;
     /** {@code Nodes} reads this field by its name. */
     private final NodeParts parts;
@@ -99,6 +101,7 @@ public final class StorageNode implements AutoCloseable {
         this.held = new HeldRequests(env);
         this.queues = new KeyQueues(held, engine.syncsInOrder());
         this.feeds = new ChangeFeeds(held, store.ballots(), env::random);
+        this.pages = new ScanPages(store, engine, ring, config.placement().hash(), held::soon);
     }
 
     /**
@@ -149,6 +152,11 @@ public final class StorageNode implements AutoCloseable {
                         feeds.serve(request, config.maxKeyBytes(), reply);
                     }
                 }
+                case ReplicaRequest.SCAN -> {
+                    if (current.admits(request, reply, false)) {
+                        pages.serve(request, reply);
+                    }
+                }
                 default -> validator.refuseKind(request, reply);
             }
         } catch (final Throwable e) {
@@ -162,7 +170,7 @@ public final class StorageNode implements AutoCloseable {
         return NodeFeature.CACHE_WRITES.bit()
                 | NodeFeature.LIMITER_WRITES.bit()
                 | (servesLimiters ? NodeFeature.SERVES_LIMITERS.bit() : 0)
-                | (held.isOn() ? NodeFeature.TURNS.bit() | NodeFeature.CHANGE_FEED.bit() : 0)
+                | (held.isOn() ? NodeFeature.TURNS.bit() | NodeFeature.CHANGE_FEED.bit() | NodeFeature.SCANS.bit() : 0)
                 | (parts.takesShortSets() ? NodeFeature.SHORT_SETS.bit() : 0);
     }
 
@@ -269,13 +277,23 @@ public final class StorageNode implements AutoCloseable {
     }
 
     /**
-     * Lets the node hold requests back, so that rivals for an atomic key can queue, and clients can follow changes. Its server calls this. Their answers then come on the
+     * Lets the node hold requests back, so that rivals for an atomic key can queue, and clients can follow changes and scan. Its server calls this. Their answers then come on the
      * timer's thread, or on one that handles another request.
      *
      * @param timer runs until {@link #releaseHeldRequests}
      */
     public void holdRequests(final NodeTimer timer) {
         held.use(Objects.requireNonNull(timer, "timer"));
+    }
+
+    /**
+     * Has the pages of scans read by an executor, instead of the timer of {@link #holdRequests}. A server calls this, since a page may wait for the disk.
+     *
+     * @param worker must run each task that it does not reject
+     * @since 0.10.0
+     */
+    public void readPagesOn(final Executor worker) {
+        pages.use(Objects.requireNonNull(worker, "worker"));
     }
 
     /**

@@ -15,6 +15,7 @@ import io.quorate.transport.direct.internal.loop.NodeConnections;
 import io.quorate.transport.internal.Backlog;
 import io.quorate.transport.internal.LentLoop;
 import io.quorate.transport.internal.SilenceWatch;
+import io.quorate.transport.internal.fields.PageTerms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -101,6 +102,10 @@ public final class DirectTransport implements Transport {
 
     @Override
     public <T> @Nullable T unwrap(final Class<T> type) {
+        if (type == PageTerms.Limit.class) {
+            // Half, which leaves room for the headers.
+            return type.cast(new PageTerms.Limit(Math.min(PageTerms.MAX_BYTES, options.maxMessageBytes() / 2)));
+        }
         return type == LentLoop.Group.class ? type.cast(new LentLoop.Group(loops)) : null;
     }
 

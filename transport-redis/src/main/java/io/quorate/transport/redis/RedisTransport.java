@@ -1,5 +1,6 @@
 package io.quorate.transport.redis;
 
+import io.quorate.engine.internal.scan.NameLister;
 import io.quorate.redis.internal.RedisServer;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.DialTimeout;
@@ -7,7 +8,9 @@ import io.quorate.transport.Encryption;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
+import io.quorate.transport.redis.internal.RedisNames;
 import io.quorate.transport.redis.internal.RedisRuntime;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A transport to independent Redis or Valkey servers, each of which is a replica. {@link RedisRing} makes them members of a ring.
@@ -48,6 +51,13 @@ public final class RedisTransport implements Transport {
     @Override
     public ReplicaConnection open(final NodeDescriptor node, final ReplicaListener listener) {
         return runtime.open(node, listener);
+    }
+
+    @Override
+    public <T> @Nullable T unwrap(final Class<T> type) {
+        final NameLister lister = (members, replication, env, visitor) ->
+                new RedisNames(replication, options, env).scan(members, visitor);
+        return type == NameLister.class ? type.cast(lister) : null;
     }
 
     /** {@return 6379} */

@@ -153,7 +153,7 @@ public final class AtomicEngine {
     }
 
     /** Starts an operation on a key of the library's own, to which the user's policy does not apply. */
-    AtomicCall beginUnchecked(
+    public AtomicCall beginUnchecked(
             final byte[] key, final Change change, final long timeoutNs, final AtomicCall.Handler handler) {
         // Others wait for an urgent one, so it may still begin while the client drains.
         return begin(

@@ -70,9 +70,13 @@ public final class LeaseQueue {
 
     /** Whether an atomic key is the queue of a lease. */
     public static boolean isQueue(final byte[] key, final byte[] value) {
+        return mayBeQueue(key) && placesIn(value) != null;
+    }
+
+    /** Whether an atomic key has the name of a queue. */
+    public static boolean mayBeQueue(final byte[] key) {
         return key.length > SUFFIX.length
-                && Arrays.equals(key, key.length - SUFFIX.length, key.length, SUFFIX, 0, SUFFIX.length)
-                && placesIn(value) != null;
+                && Arrays.equals(key, key.length - SUFFIX.length, key.length, SUFFIX, 0, SUFFIX.length);
     }
 
     /** How many waiters of a queue have not given up yet. */

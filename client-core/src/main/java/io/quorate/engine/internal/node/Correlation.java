@@ -74,6 +74,15 @@ public final class Correlation {
         return -sequence;
     }
 
+    /** They take the way of those of feeds, in the lower half of their numbers. */
+    public static long ofPage(final long sequence) {
+        return Long.MIN_VALUE / 4 - sequence;
+    }
+
+    public static boolean isOfPage(final long correlationId) {
+        return isOfFeed(correlationId) && correlationId <= Long.MIN_VALUE / 4;
+    }
+
     static boolean isOfFeed(final long correlationId) {
         return correlationId < 0 && correlationId > Long.MIN_VALUE / 2;
     }

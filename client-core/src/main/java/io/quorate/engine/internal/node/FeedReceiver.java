@@ -3,7 +3,7 @@ package io.quorate.engine.internal.node;
 import io.quorate.transport.ReplicaReply;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the ends of questions for changes, on any thread. */
+/** Takes the ends of questions for changes and of requests for pages, on any thread. */
 public interface FeedReceiver {
 
     void onReply(long correlationId, ReplicaReply reply);

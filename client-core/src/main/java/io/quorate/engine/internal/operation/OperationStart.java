@@ -42,7 +42,9 @@ public final class OperationStart {
         /** Makes all replicas discard a version. */
         PURGE,
         /** Reads a confirmed result, whatever the client's consistency level. */
-        CONFIRM
+        CONFIRM,
+        /** Reads a key that replicas have listed. Another client may have written it, so this one's rules for keys do not apply. */
+        LISTED
     }
 
     private static final byte[] NO_BYTES = {};
@@ -120,7 +122,9 @@ public final class OperationStart {
             final DecisionHandler handler,
             final Object attachment) {
         final byte operation = OperationCodes.GET;
-        QuorateException error = admission.invalid(operation, false, key, keyOffset, keyLength, NO_BYTES, 0, 0);
+        QuorateException error = intent == Intent.LISTED
+                ? null
+                : admission.invalid(operation, false, key, keyOffset, keyLength, NO_BYTES, 0, 0);
         if (error == null && !gate.isOpen()) {
             return deferOrRefuse(false, operation, null, handler, attachment);
         }

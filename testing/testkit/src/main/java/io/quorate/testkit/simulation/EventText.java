@@ -31,6 +31,7 @@ final class EventText {
                     case ReplicaRequest.QUEUED_PREPARE -> "QUEUED_PREPARE";
                     case ReplicaRequest.WITHDRAW -> "WITHDRAW";
                     case ReplicaRequest.CHANGES -> "CHANGES";
+                    case ReplicaRequest.SCAN -> "SCAN";
                     case ReplicaRequest.RING_STATE -> "RING_STATE";
                     default -> "kind " + request.kind();
                 };

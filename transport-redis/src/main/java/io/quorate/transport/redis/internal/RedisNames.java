@@ -1,6 +1,7 @@
 package io.quorate.transport.redis.internal;
 
 import io.quorate.engine.Replication;
+import io.quorate.engine.internal.scan.NameLister;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
@@ -14,12 +15,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the names of records that may have a value, for {@code quorate keys} and {@code quorate export}. Only a get tells whether they have.
+ * Finds the names of records that may have a value, for scans. Only a get tells whether they have.
  *
  * <p><b>Guarantee.</b> It reads enough members to meet every write quorum, so it names each key that had a value throughout. Redis lists keys in
  * no order, so a name may come several times.
@@ -53,7 +53,7 @@ public final class RedisNames {
      * @throws InterruptedException if the thread is interrupted
      * @throws IllegalArgumentException if the client's gets could miss a write
      */
-    public void scan(final Collection<NodeDescriptor> seeds, final BiConsumer<byte[], Boolean> visitor)
+    public void scan(final Collection<NodeDescriptor> seeds, final NameLister.Visitor visitor)
             throws IOException, InterruptedException {
         try (Operator operator = new Operator(options)) {
             final Marker newest = Survey.newest(operator, seeds);
@@ -141,7 +141,7 @@ public final class RedisNames {
                 : null;
     }
 
-    private static void scanOne(final Server server, final byte[] prefix, final BiConsumer<byte[], Boolean> visitor)
+    private static void scanOne(final Server server, final byte[] prefix, final NameLister.Visitor visitor)
             throws IOException, InterruptedException {
         String cursor = StoreFiller.FIRST_PAGE;
         do {
@@ -154,7 +154,7 @@ public final class RedisNames {
                 final int length = records.getInt();
                 records.get(name);
                 if (RecordNames.ALL.includes(name)) {
-                    visitor.accept(
+                    visitor.visit(
                             Arrays.copyOfRange(name, prefix.length, name.length),
                             length < 0 || Records.state(records, records.position(), length) == ReplicaReply.VALUE);
                 }

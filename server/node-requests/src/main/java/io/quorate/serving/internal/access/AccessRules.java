@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of an access file. Each line names a principal, its role, and optionally the start of its keys and the hash of its token:
+ * The text of an access file. Each line names a principal, its role, and optionally the start of its keys, the hash of its token, and that it may list those keys:
  *
  * <pre>{@code
- * spiffe://acme/orders   write  prefix=orders/
+ * spiffe://acme/orders   write  prefix=orders/  list
  * dashboard.example      read
  * reports                read   token=<SHA-256 of the token, 64 hexadecimal digits>
  * }</pre>
@@ -31,11 +31,12 @@ import org.jspecify.annotations.Nullable;
 final class AccessRules {
     private static final String PREFIX = "prefix=";
     private static final String TOKEN = "token=";
+    private static final String LIST = "list";
     private static final int HASH_BYTES = 32;
     /** A principal takes about 400 bytes of a node's heap, but a line of the file as little as 7. */
     private static final int MAX_RULES = 50_000;
     /** One more than a rule can have, which is enough to refuse it. */
-    private static final int MAX_WORDS = 5;
+    private static final int MAX_WORDS = 6;
     /** Spaces other than those between words, and what a screen does not show. The two joiners are part of ordinary words. */
     private static final Pattern ODD_CHARACTER = Pattern.compile("[\\p{Z}\\p{Cc}\\p{Cf}&&[^\\s\\u200C\\u200D]]");
 
@@ -124,9 +125,12 @@ final class AccessRules {
         final Role role = Role.parse(words[1]);
         String prefix = "";
         String hash = "";
+        boolean mayList = false;
         for (int i = 2; i < words.length; i++) {
             if (words[i].startsWith(PREFIX) && prefix.isEmpty()) {
                 prefix = prefixOf(principal, words[i].substring(PREFIX.length()));
+            } else if (words[i].equals(LIST) && !mayList) {
+                mayList = true;
             } else if (words[i].startsWith(TOKEN) && hash.isEmpty()) {
                 hash = hashOf(words[i].substring(TOKEN.length()));
                 if (OF_NOTHING.contains(hash)) {
@@ -135,13 +139,13 @@ final class AccessRules {
                 }
             } else {
                 throw new IllegalArgumentException("option " + (i - 1) + " of " + principal
-                        + " is neither prefix=... nor token=..., is given twice, or has a space in it");
+                        + " is neither prefix=... nor token=... nor list, is given twice, or has a space in it");
             }
         }
         if (role == Role.ADMIN && !prefix.isEmpty()) {
             throw new IllegalArgumentException("role admin is for all keys: remove the prefix of " + principal);
         }
-        final Grant grant = new Grant(role, prefix.getBytes(StandardCharsets.UTF_8));
+        final Grant grant = new Grant(role, prefix.getBytes(StandardCharsets.UTF_8), mayList);
         if (hash.isEmpty()) {
             if (certificates.putIfAbsent(words[0], grant) != null) {
                 throw new IllegalArgumentException(principal + " is given twice");

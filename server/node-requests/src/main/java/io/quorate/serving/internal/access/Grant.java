@@ -13,8 +13,15 @@ public final class Grant {
 
     private final Role role;
     private final byte[] prefix;
+    private final boolean mayList;
 
     public Grant(final Role role, final byte[] prefix) {
+        this(role, prefix, false);
+    }
+
+    /** Listing is a permission of its own, since names such as session IDs are secrets. */
+    Grant(final Role role, final byte[] prefix, final boolean mayList) {
+        this.mayList = mayList || role == Role.ADMIN;
         this.role = role;
         this.prefix = prefix.clone();
     }
@@ -22,8 +29,11 @@ public final class Grant {
     /** The least role for a request, whatever its key. */
     static Role needed(final ReplicaRequest request) {
         return switch (request.kind()) {
-            case ReplicaRequest.READ, ReplicaRequest.READ_VERSION, ReplicaRequest.RING_STATE, ReplicaRequest.CHANGES ->
-                Role.READ;
+            case ReplicaRequest.READ,
+                    ReplicaRequest.READ_VERSION,
+                    ReplicaRequest.RING_STATE,
+                    ReplicaRequest.CHANGES,
+                    ReplicaRequest.SCAN -> Role.READ;
             case ReplicaRequest.READ_PAIR -> ReplicaRequest.mayWrite(request) ? Role.WRITE : Role.READ;
             case ReplicaRequest.STORE,
                     ReplicaRequest.REPAIR,
@@ -41,7 +51,7 @@ public final class Grant {
     }
 
     boolean allows(final ReplicaRequest request) {
-        return includes(needed(request)) && covers(request);
+        return includes(needed(request)) && covers(request) && (mayList || request.kind() != ReplicaRequest.SCAN);
     }
 
     /** Whether the key starts as it must. The ring has no key, and is for everyone with a role. */

@@ -8,6 +8,10 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Versions;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +20,15 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> As thread-safe as the node. <b>Allocation.</b> None for a request that is allowed.
  */
 public final class GuardedNode implements NodeHandler {
+    private static final int MAX_AUDITED_PREFIXES = 16;
+    private static final long AUDIT_GAP_NS = TimeUnit.MINUTES.toNanos(1);
+
     private final NodeHandler node;
     private final Principal principal;
     private final String address;
     private final AccessLog log;
+    private final Set<ByteBuffer> auditedPrefixes = new HashSet<>();
+    private long auditedNs = System.nanoTime();
 
     /** The address is where the principal connects from. */
     public GuardedNode(final NodeHandler node, final Principal principal, final String address, final AccessLog log) {
@@ -37,11 +46,15 @@ public final class GuardedNode implements NodeHandler {
     public void handle(final ReplicaRequest request, final NodeReply reply, final ReplySink sink) {
         final Grant grant = principal.grant();
         if (grant.allows(request)) {
-            if (Grant.needed(request) == Role.ADMIN) {
+            if (Grant.needed(request) == Role.ADMIN || (request.kind() == ReplicaRequest.SCAN && isNewScan(request))) {
                 log.admin(principal.name(), address, actionOf(request));
             }
             node.handle(
-                    request, reply, request.kind() == ReplicaRequest.CHANGES ? checkedAtItsEnd(request, sink) : sink);
+                    request,
+                    reply,
+                    request.kind() == ReplicaRequest.CHANGES || request.kind() == ReplicaRequest.SCAN
+                            ? checkedAtItsEnd(request, sink)
+                            : sink);
         } else if (isWriteBack(request) && grant.includes(Role.READ) && grant.covers(request)) {
             askInstead(request, reply, sink);
         } else if (request.kind() == ReplicaRequest.READ_PAIR && grant.includes(Role.READ) && grant.covers(request)) {
@@ -52,7 +65,17 @@ public final class GuardedNode implements NodeHandler {
         }
     }
 
-    /** A held question must tell of no change that came after its permission was revoked. */
+    /** A scan has thousands of pages. So the audit has one line a minute for each prefix. */
+    private synchronized boolean isNewScan(final ReplicaRequest request) {
+        final long nowNs = System.nanoTime();
+        if (nowNs - auditedNs >= AUDIT_GAP_NS || auditedPrefixes.size() == MAX_AUDITED_PREFIXES) {
+            auditedPrefixes.clear();
+            auditedNs = nowNs;
+        }
+        return auditedPrefixes.add(ByteBuffer.wrap(keyOf(request)));
+    }
+
+    /** A held question must tell of no change, and a page of no key, that came after its permission was revoked. */
     private ReplySink checkedAtItsEnd(final ReplicaRequest request, final ReplySink sink) {
         final ReplicaRequest asked = new NodeRequest().begin(request.kind()).key(keyOf(request));
         return new ReplySink() {
@@ -143,6 +166,8 @@ public final class GuardedNode implements NodeHandler {
                             ReplicaRequest.WITHDRAW -> ReplicaRequest.mayWrite(request) ? "write atomic" : "get atomic";
                     case ReplicaRequest.CHANGES ->
                         request.keyLength() == 0 ? "follow all keys" : "follow all that starts like";
+                    case ReplicaRequest.SCAN ->
+                        request.keyLength() == 0 ? "list all keys" : "list all that starts like";
                     case ReplicaRequest.RING_STATE -> "read the ring";
                     default -> "send requests of kind " + request.kind();
                 };

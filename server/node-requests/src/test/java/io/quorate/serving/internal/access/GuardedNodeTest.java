@@ -24,6 +24,33 @@ class GuardedNodeTest {
         public void onFailure(final NodeReply reply, final int fate, final int code, final @Nullable String detail) {}
     };
 
+    @ParameterizedTest
+    @CsvSource({
+        "app read, '', false",
+        "app write prefix=orders/, orders/, false",
+        "app read list, '', true",
+        "app admin, '', true",
+        "app read list prefix=orders/, orders/7, true",
+        "app read list prefix=orders/, orders, false",
+        "app read list prefix=orders/, '', false",
+        "app write prefix=orders/ list, sessions/, false"
+    })
+    void shouldPassAScanOnOnlyWhenThePrincipalMayListItsPrefix(
+            final String rule, final String prefix, final boolean isAllowed) {
+        final List<Byte> passed = new ArrayList<>();
+        final Principal app =
+                new Principal("app", AccessRules.parse(rule).certificates().get("app"));
+        final GuardedNode node =
+                new GuardedNode((request, reply, sink) -> passed.add(request.kind()), app, "here", new AccessLog());
+
+        node.handle(
+                new NodeRequest().begin(ReplicaRequest.SCAN).key(prefix.getBytes(StandardCharsets.UTF_8)),
+                new NodeReply(),
+                NOBODY);
+
+        assertEquals(isAllowed ? List.of(ReplicaRequest.SCAN) : List.of(), passed);
+    }
+
     @Test
     void shouldAskWithTheReadersRingAndRosterWhenItMayNotWriteBack() {
         final List<String> asked = new ArrayList<>();

@@ -7,6 +7,7 @@ import io.quorate.time.Env;
 import io.quorate.version.internal.HybridLogicalClock;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The timestamp up to which a store refuses ballots. It stands in for all purged promises, and keeps a paused client from
@@ -21,6 +22,7 @@ public final class BallotFloor {
     private final Env env;
     private final InFlight writes = new InFlight();
     private final AtomicIntegerArray purgeCounts = new AtomicIntegerArray(STRIPES);
+    private final AtomicLong allPurges = new AtomicLong();
     private final AtomicInteger begunOldWrites = new AtomicInteger();
     private final AtomicInteger endedOldWrites = new AtomicInteger();
     private volatile long floor;
@@ -83,6 +85,12 @@ public final class BallotFloor {
     /** Call it before a promise is dropped. */
     void countPurge(final byte[] key) {
         purgeCounts.incrementAndGet(stripeOf(hashOf(key)));
+        allPurges.incrementAndGet();
+    }
+
+    /** The same count for all keys together. */
+    public long purgeCount() {
+        return allPurges.get();
     }
 
     /** If this changes during a read, a promise may be gone that stood against the state that it has found. */

@@ -46,6 +46,7 @@ public final class ScanService implements AutoCloseable {
 
     private final StorageNode node;
     private final ThreadPoolExecutor worker;
+    private final PageWorker pages = new PageWorker();
 
     public ScanService(final StorageNode node) {
         this.node = node;
@@ -56,6 +57,7 @@ public final class ScanService implements AutoCloseable {
                     return thread;
                 });
         worker.allowCoreThreadTimeOut(true);
+        node.readPagesOn(pages);
     }
 
     ServerCallHandler<ScanRequest, ScanResponse> handler() {
@@ -98,6 +100,7 @@ public final class ScanService implements AutoCloseable {
     @Override
     public void close() {
         worker.shutdownNow();
+        pages.shutdown();
     }
 
     private void submit(final ScanRequest request, final StreamObserver<ScanResponse> observer) {

@@ -1,0 +1,88 @@
+package io.quorate;
+
+import io.quorate.scan.internal.TokenSpan;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which part of a scan to read, and how.
+ *
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @since 0.10.0
+ */
+public final class ScanOptions {
+    /** All keys, from the start, with their values. */
+    public static final ScanOptions DEFAULT = new ScanOptions(TokenSpan.ALL, OptionalLong.empty(), true, null);
+
+    private final TokenSpan part;
+    private final OptionalLong nextToken;
+    private final boolean wantsValues;
+    private final @Nullable CallOptions callOptions;
+
+    private ScanOptions(
+            final TokenSpan part,
+            final OptionalLong nextToken,
+            final boolean wantsValues,
+            final @Nullable CallOptions callOptions) {
+        this.part = part;
+        this.nextToken = nextToken;
+        this.wantsValues = wantsValues;
+        this.callOptions = callOptions;
+    }
+
+    /**
+     * Returns a copy that goes on behind a page. Any client of the cluster may do that, at any later time.
+     *
+     * @param cursor the {@link ScanPage#cursor()} of a scan with the same part; null for the start
+     * @return the changed copy
+     * @throws IllegalArgumentException if it is no cursor
+     */
+    public ScanOptions after(final @Nullable String cursor) {
+        return new ScanOptions(
+                part,
+                cursor == null ? OptionalLong.empty() : OptionalLong.of(TokenSpan.tokenOf(cursor)),
+                wantsValues,
+                callOptions);
+    }
+
+    /**
+     * Returns a copy that reads only one of several parts of about equal size. Each key is in exactly one, whatever the members are.
+     *
+     * @param index 0 to {@code count - 1}
+     * @param count the number of parts
+     * @return the changed copy
+     * @throws IllegalArgumentException if there is no such part
+     */
+    public ScanOptions part(final int index, final int count) {
+        return new ScanOptions(TokenSpan.ofPart(index, count), nextToken, wantsValues, callOptions);
+    }
+
+    /** {@return a copy whose entries have no values, so that the nodes need not send them} */
+    public ScanOptions keysOnly() {
+        return new ScanOptions(part, nextToken, false, callOptions);
+    }
+
+    /**
+     * Returns a copy with other options for each page. The timeout holds once for the page, and once for the gets that it may need.
+     *
+     * @param options the timeout, and the executor of futures
+     * @return the changed copy
+     */
+    public ScanOptions with(final CallOptions options) {
+        return new ScanOptions(part, nextToken, wantsValues, Objects.requireNonNull(options, "options"));
+    }
+
+    TokenSpan span() {
+        return nextToken.isEmpty() ? part : part.from(nextToken.getAsLong());
+    }
+
+    boolean wantsValues() {
+        return wantsValues;
+    }
+
+    CallOptions callOptionsOr(final CallOptions usual) {
+        return callOptions == null ? usual : callOptions;
+    }
+}
