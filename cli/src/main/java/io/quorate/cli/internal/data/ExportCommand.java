@@ -5,17 +5,24 @@ import io.quorate.cli.internal.restore.BackupScan;
 import io.quorate.cli.support.internal.option.Exclusion;
 import io.quorate.cli.support.internal.option.HashKeyFile;
 import io.quorate.cli.support.internal.option.Numbers;
+import io.quorate.cli.support.internal.option.TargetCluster;
+import io.quorate.cli.support.internal.program.CommandFailure;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.UsageError;
+import io.quorate.scan.internal.TokenSpan;
+import io.quorate.transport.internal.fields.PageTerms;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Writes keys and values as JSON Lines. */
@@ -41,6 +48,16 @@ public final class ExportCommand extends ListingCommand {
     @Mixin
     private BackupScan backups;
 
+    @Option(
+            names = "--resume",
+            paramLabel = "PLACE",
+            description =
+                    "Go on with an export that has failed, at the place that it has printed. Append the output to the first part.")
+    private @Nullable String resume;
+
+    /** Of the parts before this run. */
+    private long earlierCount;
+
     private long count;
     private long atomicCount;
     private long leaseCount;
@@ -49,15 +66,29 @@ public final class ExportCommand extends ListingCommand {
     @Override
     String print(final Output out) throws InterruptedException {
         if (backups.isWanted()) {
+            Exclusion.check(spec, BackupScan.OPTION, "--resume");
             readBackups(out);
         } else {
             refuseOptionsOfBackups();
             try (QuorateClient client = connect()) {
-                out.line(ItemJson.header());
-                list(client, EnumSet.allOf(Item.Kind.class), item -> write(item, out));
+                final String mark = markOf(client);
+                final TokenSpan span = resume == null ? TokenSpan.ALL : resumeAt(resume, mark);
+                if (resume == null) {
+                    out.line(ItemJson.header());
+                }
+                listing(client)
+                        .run(
+                                PageTerms.PLAIN | PageTerms.ATOMIC | PageTerms.VALUES,
+                                span,
+                                item -> write(item, out),
+                                left -> {
+                                    // The place must not be ahead of the output.
+                                    out.flush();
+                                    return adviceAt(left, mark);
+                                });
             }
         }
-        out.line(ItemJson.trailer(count));
+        out.line(ItemJson.trailer(earlierCount + count));
         return "exported " + Numbers.counted(count - atomicCount, "plain key") + " and "
                 + Numbers.counted(atomicCount, "atomic key")
                 + (leaseCount == 0
@@ -68,6 +99,41 @@ public final class ExportCommand extends ListingCommand {
                 + (count + leaseCount + expiredCount == 0
                         ? Hints.onPrefix(new String(prefix(), StandardCharsets.UTF_8))
                         : "");
+    }
+
+    /** The rest of an export makes sense only for the same prefix in the same cluster. */
+    private String markOf(final QuorateClient client) {
+        final CRC32C sum = new CRC32C();
+        sum.update(String.valueOf(TargetCluster.of(client).history()).getBytes(StandardCharsets.UTF_8));
+        sum.update(prefix());
+        return Long.toHexString(sum.getValue()) + "-";
+    }
+
+    /** A place has the mark, the cursor, and the number of keys before it, which the last line must count too. */
+    private String adviceAt(final TokenSpan left, final String mark) {
+        return left.equals(TokenSpan.ALL)
+                ? "run the same command again"
+                : "run the same command with --resume " + mark + left.cursor() + "-" + (earlierCount + count)
+                        + ", and append its output";
+    }
+
+    private TokenSpan resumeAt(final String marked, final String mark) {
+        if (!marked.startsWith(mark)) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "--resume is no place of an export of this prefix from this cluster: copy it from the run that has failed, or export all again");
+        }
+        final String place = marked.substring(mark.length());
+        final int dash = place.lastIndexOf('-');
+        try {
+            earlierCount = Long.parseLong(place.substring(dash + 1));
+            return TokenSpan.ALL.from(TokenSpan.tokenOf(place.substring(0, Math.max(0, dash))));
+        } catch (final IllegalArgumentException e) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "--resume is no place of an export: copy it from the last line of the run that has failed",
+                    e);
+        }
     }
 
     private void refuseOptionsOfBackups() {

@@ -47,7 +47,10 @@ public final class ImportCommand implements Callable<Integer> {
     @Mixin
     private Pace pace;
 
-    @Option(names = "--overwrite", description = "Replace the values of keys that exist.")
+    @Option(
+            names = "--overwrite",
+            description =
+                    "Replace the values of keys that exist, even those that were written after the export. Stop their writers first.")
     private boolean overwrites;
 
     @Parameters(paramLabel = "FILE", description = "The file, or - for standard input; plain, gzip or zstd.")

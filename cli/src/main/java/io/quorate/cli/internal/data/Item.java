@@ -10,7 +10,9 @@ import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Envelope;
 import io.quorate.ring.internal.AtomicNames;
+import io.quorate.scan.internal.FoundKey;
 import io.quorate.transport.AtomicStates;
+import io.quorate.transport.internal.fields.PageTerms;
 import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
 import io.quorate.version.internal.HybridLogicalClock;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A key with its value.
  *
+ * @param value empty in a listing without values
+ * @param size the length of the value
  * @param version null if it comes from a file
  * @param expires null if it never does
  */
@@ -29,8 +33,30 @@ public record Item(
         Kind kind,
         byte[] key,
         byte[] value,
+        int size,
         @Nullable Version version,
         @Nullable Instant expires) {
+    /** Creates one that has its value. */
+    public Item(
+            final Kind kind,
+            final byte[] key,
+            final byte[] value,
+            final @Nullable Version version,
+            final @Nullable Instant expires) {
+        this(kind, key, value, value.length, version, expires);
+    }
+
+    static Item of(final FoundKey found) {
+        final byte[] value = Objects.requireNonNullElse(found.value(), new byte[0]);
+        return new Item(
+                found.isAtomic() ? Kind.ATOMIC : Kind.PLAIN,
+                found.key(),
+                value,
+                found.valueLength(),
+                found.version(),
+                found.expiresAt());
+    }
+
     /** A plain and an atomic key with the same name are different keys. */
     public enum Kind {
         /** Of {@code client.get}. */
@@ -40,6 +66,11 @@ public record Item(
 
         Kind other() {
             return this == PLAIN ? ATOMIC : PLAIN;
+        }
+
+        /** What a listing asks for. Only its value tells whether an atomic key is a lease. */
+        int wants() {
+            return this == PLAIN ? PageTerms.PLAIN : PageTerms.ATOMIC | PageTerms.VALUES;
         }
     }
 

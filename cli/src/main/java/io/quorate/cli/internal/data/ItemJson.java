@@ -51,7 +51,7 @@ public final class ItemJson {
     static JsonObject forListing(final Item item) {
         final JsonObject line = new JsonObject();
         addBytes(line, "key", item.key());
-        line.addProperty("size", item.value().length);
+        line.addProperty("size", item.size());
         return withVersion(withKind(line, item), item);
     }
 

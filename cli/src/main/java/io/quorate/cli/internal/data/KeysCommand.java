@@ -6,7 +6,6 @@ import io.quorate.cli.support.internal.option.Exclusion;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.engine.internal.atomic.LeaseQueue;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,7 +64,8 @@ public final class KeysCommand extends ListingCommand {
     private String print(final QuorateClient client, final Output out) throws InterruptedException {
         final Summary summary = new Summary(prefix().length);
         final Pipeline queues = new Pipeline(Listing.GETS_IN_FLIGHT);
-        final Listing listing = list(client, Set.of(isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN), item -> {
+        final Listing listing = listing(client);
+        listing.run((isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN).wants(), item -> {
             count++;
             if (isSummary) {
                 summary.add(item);
@@ -89,7 +89,7 @@ public final class KeysCommand extends ListingCommand {
     }
 
     private static String longLine(final Item item) {
-        return SafeText.escaped(item.key()) + "\t" + item.value().length + "\t" + item.written() + "\t"
+        return SafeText.escaped(item.key()) + "\t" + item.size() + "\t" + item.written() + "\t"
                 + Objects.toString(item.expires(), "never");
     }
 

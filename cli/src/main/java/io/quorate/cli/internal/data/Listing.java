@@ -1,185 +1,167 @@
 package io.quorate.cli.internal.data;
 
 import io.quorate.QuorateClient;
+import io.quorate.call.internal.ClientAccess;
 import io.quorate.cli.internal.members.MemberFinder;
-import io.quorate.cli.internal.restore.NodeScan;
+import io.quorate.cli.internal.restore.ReplicaScans;
 import io.quorate.cli.support.internal.option.ClientOptions;
-import io.quorate.cli.support.internal.option.NodeStatuses;
-import io.quorate.cli.support.internal.option.RedisServers;
+import io.quorate.cli.support.internal.option.OptionNames;
 import io.quorate.cli.support.internal.option.TargetCluster;
-import io.quorate.cli.support.internal.option.TransportKind;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.engine.Replication;
 import io.quorate.error.QuorateException;
-import io.quorate.node.internal.message.PeerEntry;
-import io.quorate.ring.NodeDescriptor;
-import io.quorate.ring.internal.AtomicNames;
-import io.quorate.version.Version;
-import java.io.IOException;
+import io.quorate.error.UnsupportedException;
+import io.quorate.scan.internal.FoundKey;
+import io.quorate.scan.internal.RingWalk;
+import io.quorate.scan.internal.ScanQuery;
+import io.quorate.scan.internal.TokenSpan;
+import io.quorate.scan.internal.Walk;
+import io.quorate.transport.internal.fields.PageTerms;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the live keys with a prefix, each once, on nodes or on Redis replicas. It ends normally only if it has found all. */
-final class Listing implements NodeScan.Visitor {
-    /** Each may bring a value of 1 MiB from each replica. */
+/** Finds the live keys with a prefix, each once, by the library's scan. It bears with an outage, and ends normally only if it has found all. */
+final class Listing {
+    /** How many further calls a command makes at a time. Each may bring a value of 1 MiB from each replica. */
     static final int GETS_IN_FLIGHT = 32;
 
     private static final Duration SHORTEST_PAGE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** A scan of Redis starts over after a failure. If every new start counted as progress, it could go on for ever. */
-    private static final int MAX_REDIS_RESTARTS = 3;
-
-    /** So many keys of the other kind are looked up once the listing has found something. Until then, all are: most may be dead. */
-    private static final int MAX_OF_OTHER_KIND = 16;
-
-    private interface Pass {
-        void run() throws IOException, InterruptedException;
-    }
-
     private final QuorateClient client;
+    private final ClientOptions options;
     private final byte[] prefix;
-    private final Set<Item.Kind> kinds;
     private final Pace pace;
-    private final Consumer<Item> sink;
-    private final Pipeline gets = new Pipeline(GETS_IN_FLIGHT);
-    private int lookedUpOfOtherKind;
-    private boolean hasOtherKind;
-    private boolean hasFound;
-    private boolean hasProgressed = true;
+    private final Duration timeout;
+    private int kinds;
+    private TokenSpan left = TokenSpan.ALL;
+    private @Nullable ReplicaScans replicaScans;
+    private @Nullable Boolean hasOtherKind;
 
-    private int redisRestarts;
-
-    Listing(
-            final QuorateClient client,
-            final byte[] prefix,
-            final Set<Item.Kind> kinds,
-            final Pace pace,
-            final Consumer<Item> sink) {
+    Listing(final QuorateClient client, final ClientOptions options, final byte[] prefix, final Pace pace) {
         this.client = client;
+        this.options = options;
         this.prefix = prefix;
-        this.kinds = kinds;
         this.pace = pace;
-        this.sink = sink;
+        this.timeout = Collections.max(List.of(options.timeout(), SHORTEST_PAGE_TIMEOUT));
     }
 
-    void run(final ClientOptions options) throws InterruptedException {
-        final Replication replication = client.replication();
+    /**
+     * Gives each key to the sink.
+     *
+     * @param wants as in {@link PageTerms}
+     */
+    void run(final int wants, final Consumer<Item> sink) throws InterruptedException {
+        run(wants, TokenSpan.ALL, sink, rest -> "run the same command again");
+    }
+
+    /** The same for a part of the ring. The advice after a failure may name what is left of it; that is all of it on Redis. */
+    void run(final int wants, final TokenSpan span, final Consumer<Item> sink, final Function<TokenSpan, String> advice)
+            throws InterruptedException {
+        kinds = wants & ~PageTerms.VALUES;
         try {
-            if (options.reach().transportKind() == TransportKind.REDIS) {
-                final RedisServers servers = options.reach().redisServers();
-                final Set<String> seen = new HashSet<>();
-                repeat(() ->
-                        servers.scan(members(), replication, (name, mayHaveValue) -> onName(name, mayHaveValue, seen)));
-            } else {
-                final Duration timeout = Collections.max(List.of(options.timeout(), SHORTEST_PAGE_TIMEOUT));
-                try (NodeScan scan = new NodeScan(
-                        MemberFinder.beside(client, options.reach().grpcTransport(), timeout),
-                        replication.ring().hash(),
-                        replication.writeQuorum())) {
-                    repeat(() -> scan.resume(this));
-                }
-            }
-            gets.finishAll();
-        } catch (final IOException | QuorateException e) {
+            walk(wants, span, found -> {
+                sink.accept(Item.of(found));
+                return true;
+            });
+        } catch (final QuorateException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "the output is not complete: " + e.getMessage() + "; fix that, then run the same command again",
+                    "the output is not complete: " + e.getMessage() + "; fix that, then " + advice.apply(left),
                     e);
         }
     }
 
-    private List<NodeDescriptor> members() {
-        return NodeStatuses.reachable(TargetCluster.membersOf(client));
-    }
-
-    private void repeat(final Pass pass) throws IOException, InterruptedException {
-        long endNs = 0;
-        while (true) {
-            try {
-                pass.run();
-                return;
-            } catch (final IOException e) {
-                if (hasProgressed) {
-                    pace.say("retrying: " + e.getMessage());
-                    endNs = System.nanoTime() + Pipeline.RETRY_NS;
-                    hasProgressed = false;
-                } else if (System.nanoTime() - endNs > 0) {
-                    throw e;
+    /** Goes on while the visitor returns true. */
+    private void walk(final int wants, final TokenSpan span, final Predicate<FoundKey> visitor)
+            throws InterruptedException {
+        final ScanQuery query = new ScanQuery(prefix, wants, timeout.toNanos());
+        left = span;
+        Walk walk = Walk.start(ClientAccess.callsOf(client), query, span);
+        try {
+            CompletableFuture<Walk.Step> ahead = walk.next();
+            long progressNs = System.nanoTime();
+            boolean hasToldOfFailure = false;
+            while (true) {
+                final Walk.Step step;
+                try {
+                    step = await(ahead);
+                } catch (final QuorateException e) {
+                    if (e instanceof UnsupportedException && replicaScans == null && walk instanceof RingWalk) {
+                        replicaScans = new ReplicaScans(
+                                MemberFinder.beside(client, options.reach().grpcTransport(), timeout),
+                                client.replication().ring().hash());
+                    } else if (!e.retryable()
+                            || (hasToldOfFailure && System.nanoTime() - progressNs > Pipeline.RETRY_NS)) {
+                        throw e;
+                    } else {
+                        if (!hasToldOfFailure) {
+                            pace.say("retrying: " + e.getMessage());
+                        }
+                        hasToldOfFailure = true;
+                        TimeUnit.NANOSECONDS.sleep(Pipeline.PAUSE_NS);
+                    }
+                    if (replicaScans != null) {
+                        replicaScans.connect(TargetCluster.of(client).ring());
+                        walk = new RingWalk(ClientAccess.callsOf(client), replicaScans, query, left);
+                    }
+                    ahead = walk.next();
+                    continue;
+                }
+                ahead = step.isLast() ? ahead : walk.next();
+                if (!take(step, visitor) || step.isLast()) {
+                    return;
+                }
+                // A scan of Redis starts over after a failure. If that counted as progress, it could go on for ever.
+                if (step.cursor() != null || !step.keys().isEmpty()) {
+                    progressNs = System.nanoTime();
+                    hasToldOfFailure = false;
                 }
             }
-            TimeUnit.NANOSECONDS.sleep(Pipeline.PAUSE_NS);
+        } finally {
+            walk.close();
+            if (replicaScans != null) {
+                replicaScans.close();
+                replicaScans = null;
+            }
         }
     }
 
-    private void onName(final byte[] name, final boolean mayHaveValue, final Set<String> seen) {
-        if (AtomicNames.isPromise(name)) {
-            return;
+    private boolean take(final Walk.Step step, final Predicate<FoundKey> visitor) {
+        for (final FoundKey found : step.keys()) {
+            pace.step();
+            if (!visitor.test(found)) {
+                return false;
+            }
         }
-        pace.step();
-        if (!hasProgressed && redisRestarts < MAX_REDIS_RESTARTS) {
-            redisRestarts++;
-            hasProgressed = true;
+        if (step.cursor() != null) {
+            left = left.from(TokenSpan.tokenOf(step.cursor()));
         }
-        final Item.Kind kind = AtomicNames.isState(name) ? Item.Kind.ATOMIC : Item.Kind.PLAIN;
-        final byte[] key = kind == Item.Kind.ATOMIC ? AtomicNames.keyOf(name) : name;
-        if (mayHaveValue && isWanted(kind, key) && seen.add(new String(name, StandardCharsets.ISO_8859_1))) {
-            get(kind, key);
+        for (int i = 0; i < step.passedOver(); i++) {
+            pace.step();
         }
+        return true;
     }
 
-    @Override
-    public void onValue(final PeerEntry record) {
-        advance();
-        if (isWanted(Item.Kind.PLAIN, record.key())) {
-            onFound(new Item(
-                    Item.Kind.PLAIN,
-                    record.key(),
-                    record.value(),
-                    new Version(record.timestamp(), record.writerId()),
-                    null));
+    /** A step ends by its own deadline. */
+    private static Walk.Step await(final CompletableFuture<Walk.Step> step) throws InterruptedException {
+        try {
+            return step.get();
+        } catch (final ExecutionException e) {
+            if (e.getCause() instanceof IllegalArgumentException wrong) {
+                throw new CommandFailure(ExitCode.USAGE, OptionNames.in(String.valueOf(wrong.getMessage())), e);
+            }
+            throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e);
         }
-    }
-
-    @Override
-    public void onAtomicKey(final byte[] key) {
-        advance();
-        if (isWanted(Item.Kind.ATOMIC, key)) {
-            get(Item.Kind.ATOMIC, key);
-        }
-    }
-
-    @Override
-    public void onDeadKey() {
-        advance();
-    }
-
-    private void advance() {
-        hasProgressed = true;
-        pace.step();
-    }
-
-    private boolean isWanted(final Item.Kind kind, final byte[] key) {
-        final boolean hasPrefix = hasPrefix(key, prefix);
-        if (hasPrefix
-                && !kinds.contains(kind)
-                && !hasOtherKind
-                && (!hasFound || lookedUpOfOtherKind < MAX_OF_OTHER_KIND)) {
-            lookedUpOfOtherKind++;
-            // A replica has listed the key, so it counts unless a quorum calls it absent.
-            gets.start(
-                    () -> Hints.exists(client, kind, key).exceptionally(error -> true),
-                    exists -> hasOtherKind |= exists);
-        }
-        return hasPrefix && kinds.contains(kind);
     }
 
     static boolean hasPrefix(final byte[] key, final byte[] prefix) {
@@ -187,37 +169,34 @@ final class Listing implements NodeScan.Visitor {
     }
 
     /** After a run that has found nothing: a remark to append, or an empty text. */
-    String hint() {
+    String hint() throws InterruptedException {
         final String onKind = hintOnKind();
         return onKind.isEmpty() ? Hints.onPrefix(new String(prefix, StandardCharsets.UTF_8)) : onKind;
     }
 
-    boolean hasOtherKind() {
+    /** After a run for one kind of key. It scans again, up to the first key of the other kind. */
+    boolean hasOtherKind() throws InterruptedException {
+        if (hasOtherKind == null) {
+            hasOtherKind = false;
+            try {
+                walk(kinds ^ (PageTerms.PLAIN | PageTerms.ATOMIC), TokenSpan.ALL, found -> {
+                    hasOtherKind = true;
+                    return false;
+                });
+            } catch (final QuorateException e) {
+                pace.say("keys of the other kind were not looked for: " + e.getMessage());
+            }
+        }
         return hasOtherKind;
     }
 
     /** Empty unless keys of the other kind have the prefix. */
-    String hintOnKind() {
-        if (hasOtherKind) {
-            return kinds.contains(Item.Kind.PLAIN)
+    String hintOnKind() throws InterruptedException {
+        if (hasOtherKind()) {
+            return kinds == PageTerms.PLAIN
                     ? "; but there are such atomic keys: add --atomic"
                     : "; but there are such plain keys: leave out --atomic";
         }
         return "";
-    }
-
-    private void get(final Item.Kind kind, final byte[] key) {
-        if (kind == Item.Kind.ATOMIC) {
-            gets.start(() -> client.atomic().async().get(key), found -> onFound(Item.of(key, found)));
-        } else {
-            gets.start(() -> client.async().get(key), found -> onFound(Item.of(key, found)));
-        }
-    }
-
-    private void onFound(final @Nullable Item item) {
-        if (item != null && !item.isQueue()) {
-            hasFound = true;
-            sink.accept(item);
-        }
     }
 }

@@ -5,9 +5,7 @@ import io.quorate.cli.support.internal.option.ClientOptions;
 import io.quorate.cli.support.internal.option.TargetOptions;
 import io.quorate.cli.support.internal.program.ExitCode;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -16,7 +14,7 @@ import picocli.CommandLine.Parameters;
 abstract class ListingCommand implements Callable<Integer> {
     static final String NOTE =
             "It reads every key by quorum, whatever the prefix, and exits with 0 only if the output is complete. It"
-                    + " needs the role admin, or on Redis the permissions of 'quorate redis'. See docs/data.md.";
+                    + " needs the permission to list, or on Redis the permissions of 'quorate redis'. See docs/data.md.";
 
     @Mixin
     private TargetOptions target;
@@ -53,10 +51,7 @@ abstract class ListingCommand implements Callable<Integer> {
         return target.connectForMany(options, Listing.GETS_IN_FLIGHT);
     }
 
-    final Listing list(final QuorateClient client, final Set<Item.Kind> kinds, final Consumer<Item> sink)
-            throws InterruptedException {
-        final Listing listing = new Listing(client, prefix(), kinds, pace, sink);
-        listing.run(options);
-        return listing;
+    final Listing listing(final QuorateClient client) {
+        return new Listing(client, options, prefix(), pace);
     }
 }

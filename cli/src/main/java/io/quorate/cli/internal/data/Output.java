@@ -19,7 +19,7 @@ final class Output implements AutoCloseable {
         }
     }
 
-    private void flush() {
+    void flush() {
         System.out.writeBytes(buffer.toString().getBytes(StandardCharsets.UTF_8));
         buffer.setLength(0);
         if (System.out.checkError()) {

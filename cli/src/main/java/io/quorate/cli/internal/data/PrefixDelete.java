@@ -12,7 +12,6 @@ import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -82,14 +81,10 @@ public final class PrefixDelete {
 
     /** Counts or deletes the keys, prints the result, and returns the exit code. */
     public int run(final QuorateClient client, final ClientOptions options) throws InterruptedException {
-        final Listing listing = new Listing(
-                client,
-                Objects.requireNonNull(prefix).getBytes(StandardCharsets.UTF_8),
-                Set.of(isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN),
-                pace,
-                item -> take(client, item));
+        final Listing listing =
+                new Listing(client, options, Objects.requireNonNull(prefix).getBytes(StandardCharsets.UTF_8), pace);
         try {
-            listing.run(options);
+            listing.run((isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN).wants(), item -> take(client, item));
             deletes.finishAll();
         } catch (final CommandFailure | QuorateException e) {
             pace.say("it has stopped early, and can be repeated. So far it " + result()

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -110,13 +109,8 @@ public final class ShortenTtlCommand implements Callable<Integer> {
                 pace.say("if you repeat this command, add --written-before=" + limit
                         + ", so that it shortens no key twice");
             }
-            new Listing(
-                            client,
-                            prefix.getBytes(StandardCharsets.UTF_8),
-                            Set.of(Item.Kind.ATOMIC),
-                            pace,
-                            item -> take(client.atomic().async(), item, limit))
-                    .run(options);
+            new Listing(client, options, prefix.getBytes(StandardCharsets.UTF_8), pace)
+                    .run(Item.Kind.ATOMIC.wants(), item -> take(client.atomic().async(), item, limit));
             writes.finishAll();
         }
         spec.commandLine().getOut().println(result());

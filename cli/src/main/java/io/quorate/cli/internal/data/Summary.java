@@ -42,7 +42,7 @@ final class Summary {
 
     void add(final Item item) {
         final byte[] key = item.key();
-        final Row row = new Row(key, 1, (long) key.length + item.value().length);
+        final Row row = new Row(key, 1, (long) key.length + item.size());
         total = total.plus(row);
         largest.add(row);
         if (largest.size() > SHOWN_KEYS) {

@@ -52,9 +52,9 @@ final class Merge {
         DELETED
     }
 
-    /** A key with its highest version, and whether any copy has a value of it. */
+    /** A key with its highest version. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Merged(byte[] position, PeerEntry record, Fate fate, boolean hasAnyValue) {}
+    record Merged(byte[] position, PeerEntry record, Fate fate) {}
 
     /** The next record of a copy. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -91,11 +91,9 @@ final class Merge {
         }
         final byte[] position = highest.position();
         final List<Copy> holders = new ArrayList<>();
-        boolean hasAnyValue = false;
         while (!heads.isEmpty() && Arrays.equals(heads.element().position(), position)) {
             final Head head = heads.remove();
             holders.add(head.copy());
-            hasAnyValue |= !head.record().tombstone();
             highest = isHigher(head.record(), highest.record()) ? head : highest;
             advance(head.copy(), position);
         }
@@ -103,8 +101,7 @@ final class Merge {
         return new Merged(
                 position,
                 highest.record(),
-                fate != Fate.DELETED && isForgotten.test(highest.record()) ? Fate.FORGOTTEN : fate,
-                hasAnyValue);
+                fate != Fate.DELETED && isForgotten.test(highest.record()) ? Fate.FORGOTTEN : fate);
     }
 
     /** {@return how many records were left out so far because their member did not own them} */

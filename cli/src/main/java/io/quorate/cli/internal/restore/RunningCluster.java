@@ -122,7 +122,7 @@ final class RunningCluster {
                 .min();
     }
 
-    static IntStream writeQuorumsOf(final List<RingState> states) {
+    private static IntStream writeQuorumsOf(final List<RingState> states) {
         return states.stream()
                 .mapToInt(state -> {
                     final ClusterFacts cluster = state.cluster();
@@ -159,7 +159,7 @@ final class RunningCluster {
     }
 
     /** Only during a change of members can a node vote without the data of its ring. */
-    private static boolean lacksDataOf(final RingState own, final long epoch) {
+    static boolean lacksDataOf(final RingState own, final long epoch) {
         final Roster roster = own.roster();
         return roster != null && !own.former().isEmpty() && roster.completeEpoch() < epoch;
     }

@@ -102,7 +102,9 @@ final class CachePages {
     @SuppressWarnings("EmptyCatch") // an error from here would stop the store
     private void warnOfFullHeap() {
         try {
-            LOG.warn("the heap is full, so the record cache stays at {} MiB: give the JVM more heap", (ringBytes + indexBytes) >> 20);
+            LOG.warn(
+                    "the heap is full, so the record cache stays at {} MiB: give the JVM more heap",
+                    (ringBytes + indexBytes) >> 20);
         } catch (final OutOfMemoryError ignored) {
             // The metric of the cache's fill tells it too.
         }

@@ -25,11 +25,11 @@ final class Miss {
     /** Whether the store was closed before its lookup. */
     boolean isTooLate;
 
-        /** In its {@link MissList}. */
+    /** In its {@link MissList}. */
     @Nullable
     Miss next;
 
-Miss(
+    Miss(
             final long token,
             final byte[] key,
             final int keyLength,

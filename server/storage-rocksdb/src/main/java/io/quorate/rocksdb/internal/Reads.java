@@ -261,7 +261,10 @@ final class Reads implements DiskReaders.Work {
         } catch (final OutOfMemoryError e) {
             detail = "the read failed, and the node is out of memory";
         }
-        reply.fail(isDamage ? ReplicaListener.REFUSED : ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, detail);
+        reply.fail(
+                isDamage ? ReplicaListener.REFUSED : ReplicaListener.OVERLOADED,
+                ReplicaListener.CODE_NODE_FAULT,
+                detail);
     }
 
     static void refuseAsClosed(final NodeReply reply) {

@@ -312,7 +312,7 @@ class AccessMatrixIT {
         assertTrue(
                 refused.exitCode() != 0
                         && refused.out().isEmpty()
-                        && refused.err().contains("needs the role admin"),
+                        && refused.err().contains("may not list all keys"),
                 refused::toString);
         assertEquals("a\n", Cli.run("keys", "--target=" + urlOf("operator")).out());
         assertEquals(

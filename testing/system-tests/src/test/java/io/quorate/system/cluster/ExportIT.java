@@ -7,13 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.KeyEntry;
 import io.quorate.QuorateClient;
+import io.quorate.ScanOptions;
 import io.quorate.cli.Cli;
 import io.quorate.cli.Program;
 import io.quorate.cli.support.internal.option.NodeStatuses;
 import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.error.UnsupportedException;
 import io.quorate.node.SyncOptions;
 import io.quorate.redis.internal.TestRedis;
 import io.quorate.system.NodeProcesses;
@@ -25,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -207,8 +212,7 @@ class ExportIT {
         return result;
     }
 
-    /** Returns standard error. */
-    private String assertListsAll(final QuorateClient client, final String url, final Executable fault) {
+    private void assertListsAll(final QuorateClient client, final String url, final Executable fault) {
         final AtomicBoolean isOver = new AtomicBoolean();
         final CompletableFuture<Void> writes = CompletableFuture.runAsync(
                 () -> {
@@ -236,7 +240,6 @@ class ExportIT {
                         .map(key -> Integer.valueOf(key.group(1)))
                         .sorted()
                         .toList());
-        return result.err();
     }
 
     private static void assertIncomplete(final Cli.Result result) {
@@ -256,13 +259,12 @@ class ExportIT {
         ring.restart(2, NodeServers.WITHOUT_REPAIRS);
         Poll.until("the client uses all", () -> NodeStatuses.areHealthy(client));
 
-        assertTrue(assertListsAll(client, url, () -> ring.stop(1)).contains("retrying"));
+        assertListsAll(client, url, () -> ring.stop(1));
 
         ring.restart(1, node -> node);
         Poll.until("the client uses all", () -> NodeStatuses.areHealthy(client));
         ring.launch(3, node -> node);
-        assertTrue(assertListsAll(client, url, () -> ring.succeed("add", ring.address(3)))
-                .contains("have changed"));
+        assertListsAll(client, url, () -> ring.succeed("add", ring.address(3)));
         // They pull so slowly that the removal stays under way.
         for (int number = 0; number < 3; number++) {
             ring.stop(number);
@@ -279,6 +281,67 @@ class ExportIT {
             ring.stop(1);
             ring.stop(2);
         }));
+    }
+
+    @Test
+    @Tag("full")
+    void shouldImportBothPartsWhenAFailedExportIsResumed() throws Exception {
+        final NodeServers nodes = NodeServers.onDisk(temp);
+        final String url = urlOf(nodes);
+        write(opened(QuorateClient.connect(url)), 0, LISTED);
+        final Cli.Result first = export(url, () -> {
+            nodes.stop(1);
+            nodes.stop(2);
+        });
+        assertIncomplete(first);
+        nodes.restart(1, node -> node);
+        nodes.restart(2, node -> node);
+
+        final String place = Pattern.compile("--resume (\\S+),")
+                .matcher(first.err())
+                .results()
+                .findAny()
+                .orElseThrow()
+                .group(1);
+        final Cli.Result rest = succeeded(Cli.run("export", "--target=" + url, "--resume", place, "k"));
+
+        final Path file = Files.writeString(temp.resolve("both"), first.out() + rest.out());
+        assertEquals(
+                "wrote 4,000 keys",
+                succeeded(Cli.run("import", "--target=" + urlOf(NodeServers.inMemory()), file.toString()))
+                        .out()
+                        .strip());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"quorate", "quorate+grpc", "quorate+redis"})
+    void shouldFindEachKeyOfBothKindsWhenTheLibraryScans(final String scheme) throws Exception {
+        final boolean isRedis = scheme.endsWith("redis");
+        final QuorateClient client = opened(QuorateClient.connect(
+                isRedis ? startRedis() : urlOf(NodeServers.inMemory()).replace("quorate:", scheme + ":")));
+        write(client, 0, 500);
+        client.put("k-large", "v".repeat(500_000));
+        client.put("other", "v");
+        client.delete("k1");
+
+        try (Stream<KeyEntry> plain = client.scan("k");
+                Stream<KeyEntry> atomic = client.atomic().scan("k", ScanOptions.DEFAULT.keysOnly())) {
+            assertEquals(
+                    Map.of(FILLER.length(), 449L, 500_000, 1L),
+                    plain.collect(Collectors.groupingBy(entry -> entry.value().length, Collectors.counting())));
+            assertEquals(
+                    Collections.nCopies(50, null), atomic.map(KeyEntry::text).toList());
+        }
+        if (isRedis) {
+            assertEquals(
+                    450,
+                    client.async()
+                            .scan("k", ScanOptions.DEFAULT)
+                            .join()
+                            .entries()
+                            .size());
+            assertThrows(UnsupportedException.class, () -> client.scan("k", ScanOptions.DEFAULT.part(0, 2)));
+        }
     }
 
     @Test

@@ -1,9 +1,11 @@
 package io.quorate.system.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
+import io.quorate.cli.Cli;
 import io.quorate.redis.internal.TestRedis;
 import io.quorate.system.NodeProcesses;
 import java.nio.file.Path;
@@ -74,6 +76,11 @@ class UpgradeIT {
                                 ++count,
                                 client.atomic().increment("counter", 1).value().number());
                         assertEquals(Optional.empty(), client.atomic().acquire(lease.name(), LEASE_TTL, Duration.ZERO));
+                        // It is the only backup of nodes in memory, so it must work on every mix of releases.
+                        final Cli.Result export = Cli.run("export", "--target=" + url, "counter");
+                        assertTrue(
+                                export.out().contains("{\"key\":\"counter\",\"value\":\"" + count + "\""),
+                                export::toString);
                     }
                     assertEquals(
                             String.valueOf(++count),

@@ -2,7 +2,6 @@ package io.quorate.cli.support.internal.option;
 
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.engine.Replication;
 import io.quorate.redis.internal.RedisServer;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
@@ -19,7 +18,6 @@ import io.quorate.transport.redis.RedisRing;
 import io.quorate.transport.redis.RedisSweep;
 import io.quorate.transport.redis.RedisTransport;
 import io.quorate.transport.redis.RedisTransportOptions;
-import io.quorate.transport.redis.internal.RedisNames;
 import io.quorate.transport.redis.internal.RedisRebuild;
 import io.quorate.transport.redis.internal.RedisSettings;
 import io.quorate.transport.redis.internal.RedisSpace;
@@ -29,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -221,19 +218,6 @@ public final class RedisServers {
             (isAllUpgraded ? sweep.withAllUpgraded() : sweep).run(servers, progress);
         } catch (final IOException e) {
             throw failure(e);
-        } catch (final IllegalArgumentException e) {
-            throw unusable(e);
-        }
-    }
-
-    /** Names the records of enough members for a quorum, each with whether it may hold a value. */
-    public void scan(
-            final List<NodeDescriptor> servers,
-            final Replication replication,
-            final BiConsumer<byte[], Boolean> visitor)
-            throws IOException, InterruptedException {
-        try (Env env = new SystemEnv("redis-scan")) {
-            new RedisNames(replication, options, env).scan(servers, visitor);
         } catch (final IllegalArgumentException e) {
             throw unusable(e);
         }
