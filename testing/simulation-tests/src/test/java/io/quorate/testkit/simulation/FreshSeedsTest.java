@@ -69,6 +69,11 @@ final class FreshSeedsTest {
     }
 
     @Test
+    void shouldShowWhatGetsCouldWhenClientsScan() {
+        forEachSeed(SeedChecks::scans);
+    }
+
+    @Test
     void shouldNeverAllowMoreThanTheLimitWhenClientsShareALimiter() {
         forEachSeed(seed -> new LimiterSimulationTest().checkAmidFaults(seed));
     }

@@ -20,7 +20,8 @@ final class RecordCacheBugs {
     private static final Check COLD_READS =
             script(RecordCacheStressTest.class, "shouldMissNothingThatWasAcknowledgedWhenReadersFillTheCache");
 
-    private static final Check WRAP = script(RecordCacheStressTest.class, "shouldShowWholeValuesWhenTheCacheFillsAmidWrites");
+    private static final Check WRAP =
+            script(RecordCacheStressTest.class, "shouldShowWholeValuesWhenTheCacheFillsAmidWrites");
 
     private static final Check GROWTH = script(RecordCacheStressTest.class, "shouldShowNoDroppedKeyWhenTheCacheGrows");
 
@@ -72,12 +73,16 @@ final class RecordCacheBugs {
                     in(
                             "RecordCache",
                             "if ((int) stamp != 0 ||",
-                            "if (stamp == HIT - 1) { " + PAUSE + " fill(hash, segmentOf(hash).stamps[stampOf(hash)], key, keyLength, record, wantValue); return; }"
+                            "if (stamp == HIT - 1) { " + PAUSE
+                                    + " fill(hash, segmentOf(hash).stamps[stampOf(hash)], key, keyLength, record, wantValue); return; }"
                                     + " if ((int) stamp != 0 ||")),
             bug(
                     "OVERWRITTEN_RECORD_COUNTS_AS_INTACT",
                     WRAP,
-                    in("CacheSegment", "end - start <= (long) ringPages << CachePages.SHIFT", "end - start <= (ringPages + 1L) << CachePages.SHIFT")),
+                    in(
+                            "CacheSegment",
+                            "end - start <= (long) ringPages << CachePages.SHIFT",
+                            "end - start <= (ringPages + 1L) << CachePages.SHIFT")),
             bug("PLACE_REUSED_FOR_A_LONGER_RECORD", READS, in("CacheSegment", "&& length <= placeLengthOf(last)", "")),
             bug(
                     "ABSENCE_OUTLASTS_A_WRITE",

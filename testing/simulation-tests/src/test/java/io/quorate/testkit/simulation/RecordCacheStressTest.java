@@ -95,7 +95,9 @@ final class RecordCacheStressTest {
             engine.endFrame();
             await(cold);
             final TestReply reply = await(hot);
-            assertTrue(reply.timestamp() == 0 || Arrays.equals(value(key, reply.timestamp()), reply.value()), "a torn value, seed " + seed);
+            assertTrue(
+                    reply.timestamp() == 0 || Arrays.equals(value(key, reply.timestamp()), reply.value()),
+                    "a torn value, seed " + seed);
             noteShown("a read in a frame", key, before, reply.timestamp());
         };
         race(List.of(random -> writeSteps(0), random -> writeSteps(1)), List.of(reader, reader, reader));

@@ -43,6 +43,10 @@ final class SeedChecks {
     }
 
     /** The simulation throws if a key is decided twice, or late. */
+    static void scans(final long seed) {
+        assertEquals(List.of(), new ScanSimulation(seed).run().violations);
+    }
+
     static void batches(final long seed) {
         try {
             assertEquals(

@@ -19,6 +19,7 @@ final class SourceBugs {
             Map.entry("limiter", LimiterBugs.ALL),
             Map.entry("near", NearBugs.ALL),
             Map.entry("recordCache", RecordCacheBugs.ALL),
+            Map.entry("scan", ScanBugs.ALL),
             Map.entry("set", SetBugs.ALL),
             Map.entry("turn", TurnBugs.ALL),
             Map.entry("write", WriteBugs.ALL));
