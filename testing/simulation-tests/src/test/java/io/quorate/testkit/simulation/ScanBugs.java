@@ -78,7 +78,7 @@ final class ScanBugs {
                     in("PageMerge", "LeaseQueue.mayBeQueue(highest.key())", "false")),
             bug(
                     "PAGE_ENDS_AMID_A_TOKEN",
-                    seed("scans", 0),
+                    seed("scans", 6),
                     in(
                             "PageWriter",
                             "reach = nextToken - 1;",
@@ -89,7 +89,7 @@ final class ScanBugs {
                     in("ScanPages", "count += cell == firstCell ? 0 :", "count += cell == firstCell ? 16 :")),
             bug(
                     "PAGE_WITHOUT_A_VOTE",
-                    seed("scans", 0),
+                    seed("scans", 5),
                     in(
                             "StorageNode",
                             "if (current.admits(request, reply, false)) { pages.serve",
@@ -97,7 +97,7 @@ final class ScanBugs {
                     in("ScanPages", "ring.served().admits(request, reply, false)", "true")),
             bug(
                     "FORMER_PLACEMENT_NEEDS_NO_QUORUM",
-                    seed("scans", 0),
+                    seed("scans", 218),
                     in("ScanQuorums", "ring.formerReplicas(slot)", "(1 << ring.replicaCount()) - 1")));
 
     private ScanBugs() {}
