@@ -59,6 +59,12 @@ final class BatchCache {
     /** A dropped key gets no entry, since a purge would fill the cache with keys that nobody reads. */
     void endWrites(final StoreBatch batch, final ChangedKeys changed, final boolean isWritten) {
         for (int i = 0; i < changed.count(); i++) {
+            if (i % PREFETCHED_STORES == 0) {
+                // The sync has let other work push them out of the processor's cache.
+                for (int ahead = i; ahead < Math.min(changed.count(), i + PREFETCHED_STORES); ahead++) {
+                    prefetched += cache.prefetchIndex(batch.cacheHash(changed.lastStoreOf(ahead)));
+                }
+            }
             final int store = changed.lastStoreOf(i);
             if (isWritten && batch.record(store, written).isThere() && batch.tryCopyKey(store, key)) {
                 cache.endWrite(batch.cacheHash(store), key, batch.keyLength(store), written);
