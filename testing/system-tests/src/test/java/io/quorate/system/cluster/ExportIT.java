@@ -313,6 +313,35 @@ class ExportIT {
                         .strip());
     }
 
+    @Test
+    @Tag("full")
+    void shouldEndARebuildAndFailNoGetWhenFourScansRun() throws Exception {
+        final NodeServers nodes = NodeServers.inMemory();
+        final QuorateClient client = opened(QuorateClient.connect(urlOf(nodes)));
+        write(client, 0, LISTED);
+        final AtomicBoolean isOver = new AtomicBoolean();
+        final Runnable scans = () -> {
+            while (!isOver.get()) {
+                assertEquals(LISTED * 9 / 10, client.scan("k").count());
+                assertEquals(FILLER, client.get("k1").text());
+            }
+        };
+        final List<CompletableFuture<Void>> running = Stream.generate(
+                        () -> CompletableFuture.runAsync(scans, task -> new Thread(task).start()))
+                .limit(4)
+                .toList();
+
+        try {
+            nodes.stop(2);
+            nodes.restart(2, node -> node);
+            succeeded(Cli.run("ring", "--target=" + nodes.target(), "--wait-healthy=2m"));
+        } finally {
+            isOver.set(true);
+        }
+
+        running.forEach(CompletableFuture::join);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"quorate", "quorate+grpc", "quorate+redis"})
     void shouldFindEachKeyOfBothKindsWhenTheLibraryScans(final String scheme) throws Exception {
