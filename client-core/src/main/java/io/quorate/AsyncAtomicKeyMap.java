@@ -118,9 +118,7 @@ record AsyncAtomicKeyMap<V>(AtomicCalls calls, MapFormat<V> format) implements A
 
     @Override
     public CompletableFuture<MapResult<V>> replace(final String key, final V value, final Version expected) {
-        return converted(
-                () -> calls.replaceVersioned(format.key(key), expected, format.replacing(key, value)),
-                result -> format.resultOf(key, result));
+        return converted(() -> format.replace(calls, key, value, expected), result -> format.resultOf(key, result));
     }
 
     @Override

@@ -192,6 +192,7 @@ record AtomicCalls(
     /** A replace whose value is made of the stored one. As a put does, and unlike an update, it gives the key the TTL of this view. */
     CallFuture<AtomicResult> replaceVersioned(
             final byte[] key,
+            final byte[] value,
             final Version expected,
             final Function<@Nullable Version, UnaryOperator<byte @Nullable []>> function) {
         final Change change = present -> {
@@ -199,7 +200,7 @@ record AtomicCalls(
                     Objects.requireNonNull(updateBy(function.apply(expected)).editOf(present));
             return Changes.put(Objects.requireNonNull(edit.value()), ttl).editOf(present);
         };
-        return change(key, null, engine().guarded(Changes.ifVersion(expected, change)));
+        return change(key, value, engine().guarded(Changes.ifVersion(expected, change)));
     }
 
     private Change updateBy(final UnaryOperator<byte @Nullable []> function) {

@@ -110,11 +110,7 @@ record AtomicKeyMap<V>(AtomicKeys view, MapFormat<V> format) implements AtomicMa
 
     @Override
     public MapResult<V> replace(final String key, final V value, final Version expected) {
-        return format.resultOf(
-                key,
-                view.call(
-                        "replace",
-                        calls -> calls.replaceVersioned(format.key(key), expected, format.replacing(key, value))));
+        return format.resultOf(key, view.call("replace", calls -> format.replace(calls, key, value, expected)));
     }
 
     @Override

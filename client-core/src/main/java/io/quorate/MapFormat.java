@@ -1,5 +1,6 @@
 package io.quorate;
 
+import io.quorate.call.internal.CallFuture;
 import io.quorate.call.internal.Values;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.Outcome;
@@ -81,11 +82,12 @@ record MapFormat<V>(String name, Codec<V> codec) {
         return new MapResult<>(result.applied(), entryOf(key, result.value()), entryOf(key, result.previous()));
     }
 
-    /** For a replace. The stored value is read as for an update, so that the codec can keep what its class does not know. */
-    Function<@Nullable Version, UnaryOperator<byte @Nullable []>> replacing(final String key, final V value) {
+    /** The stored value is read as for an update, so that the codec can keep what its class does not know. */
+    CallFuture<AtomicResult> replace(final AtomicCalls calls, final String key, final V value, final Version expected) {
         // Encoded now, since the caller may change the object while the call is under way.
         final byte[] encoded = encodeUpdate(key, null, value);
-        return onBytes(key, stored -> codec.decode(encoded.clone()));
+        return calls.replaceVersioned(
+                key(key), encoded, expected, onBytes(key, stored -> codec.decode(encoded.clone())));
     }
 
     byte[] encode(final V value) {

@@ -17,12 +17,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each blocking method has a twin with a future, and the other way round. */
 class ApiParityTest {
 
-    /** These send nothing, or lead to another API. */
+    /** These send nothing, lead to another API, or are streams, whose twins return pages. */
     private static final Set<String> WITHOUT_TWIN = Set.of(
             "async",
             "atomic",
             "callbacks",
             "close",
+            "entries",
+            "keys",
+            "scan",
             "explain",
             "metrics",
             "nodes",

@@ -11,7 +11,7 @@ import io.quorate.transport.internal.fields.PageTerms;
 import io.quorate.transport.internal.fields.PageWriter;
 import io.quorate.version.Versions;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -119,7 +119,7 @@ final class ScanPages {
 
     /** A get reads a promise after its state, since a state is stored even if a promise forbids it. So this takes a second pass. */
     private void markSettled(final PageWriter page, final PageTerms terms, final long purgesBefore) {
-        final Map<ByteBuffer, PageWriter.State> settled = new HashMap<>();
+        final Map<ByteBuffer, PageWriter.State> settled = new LinkedHashMap<>();
         page.states().forEach(state -> settled.put(ByteBuffer.wrap(state.key()), state));
         scan(terms.firstToken(), page.reach(), false, (name, promise) -> {
             if (AtomicNames.isPromise(name)) {

@@ -19,8 +19,11 @@ import io.quorate.CallbackQuorateClient;
 import io.quorate.Codec;
 import io.quorate.DeleteResult;
 import io.quorate.GetResult;
+import io.quorate.KeyEntry;
 import io.quorate.KeyResult;
 import io.quorate.Lease;
+import io.quorate.MapEntry;
+import io.quorate.MapResult;
 import io.quorate.PutResult;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateMap;
@@ -43,12 +46,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -74,6 +80,9 @@ class EveryMethodTest {
             "needsCurrentThread",
             "watch",
             "watchHolder",
+            "scan",
+            "entries",
+            "keys",
             "rateLimiter",
             "withLease",
             "cancel",
@@ -231,7 +240,11 @@ class EveryMethodTest {
     }
 
     private void check(final Target target, final ModelCall call) throws Exception {
-        final String name = target.method.getName().replace("Bytes", "");
+        final String name = target.method
+                .getName()
+                .replace("Bytes", "")
+                .replace("Entries", "All")
+                .replace("Entry", "");
         final Map<String, String> model = target.isAtomic ? atomic : plain;
         final String key = call.keys.isEmpty() ? null : call.keys.get(0);
         final String before = model.get(key);
@@ -280,6 +293,10 @@ class EveryMethodTest {
             assertEquals(applies && (before != null || after != null), change.applied());
             assertEquals(before, valueOf(change.previous()));
             assertEquals(after, valueOf(change.value()));
+        } else if (result instanceof MapResult<?> change) {
+            assertEquals(applies && (before != null || after != null), change.applied());
+            assertEquals(before, valueOf(change.previous()));
+            assertEquals(after, valueOf(change.entry()));
         } else if (result instanceof Boolean applied) {
             assertEquals(applies, applied);
         } else if (name.equals("get") || name.equals("update")) {
@@ -341,8 +358,9 @@ class EveryMethodTest {
         for (int i = 0; i < call.keys.size(); i++) {
             assertEquals(isInvalid(call, i), failures.containsKey(call.textKeys.get(i)));
             if (name.equals("getAll") && failures.isEmpty()) {
-                assertEquals(model.get(call.keys.get(i)), ModelCall.raw((String)
-                        ((Map<?, ?>) result).get(call.textKeys.get(i))));
+                assertEquals(
+                        model.get(call.keys.get(i)),
+                        valueOf(Optional.ofNullable(((Map<?, ?>) result).get(call.textKeys.get(i)))));
             } else if (!name.equals("getAll") && !isInvalid(call, i)) {
                 model.put(call.keys.get(i), call.values.isEmpty() ? null : call.values.get(i));
             }
@@ -373,6 +391,14 @@ class EveryMethodTest {
     }
 
     private void assertStored(final boolean isAtomic, final String prefix) {
+        final Map<String, String> live = new HashMap<>(isAtomic ? atomic : plain);
+        live.values().removeIf(Objects::isNull);
+        try (Stream<KeyEntry> scanned = isAtomic ? client.atomic().scan("") : client.scan("")) {
+            assertEquals(
+                    live,
+                    scanned.collect(Collectors.toMap(
+                            entry -> ModelCall.raw(entry.keyBytes()), entry -> ModelCall.raw(entry.value()))));
+        }
         final List<String> names = new ArrayList<>(ModelCall.KEYS);
         // What a key could be mistaken for.
         names.addAll(List.of("null", "?", prefix.isEmpty() ? "cc" : ""));
@@ -395,7 +421,8 @@ class EveryMethodTest {
 
     private static String valueOf(final Object result) {
         if (result instanceof Optional<?> typed) {
-            return ModelCall.raw((String) typed.orElse(null));
+            return ModelCall.raw((String) typed.map(one -> one instanceof MapEntry<?> entry ? entry.value() : one)
+                    .orElse(null));
         }
         return ModelCall.raw(result instanceof GetResult got ? got.value() : ((AtomicValue) result).bytes());
     }

@@ -80,7 +80,8 @@ class ModuleRulesTest {
             "quorum..",
             "engine..",
             "url..",
-            "call.internal");
+            "call.internal",
+            "scan.internal");
 
     private static final List<String> MAKE_A_HASH_MAP = List.of("toMap", "groupingBy");
     private static final String[] CORE = corePackages();
