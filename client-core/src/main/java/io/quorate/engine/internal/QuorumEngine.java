@@ -245,7 +245,6 @@ public final class QuorumEngine implements Engine {
         gate.explainBy(overload);
         this.copyReads = new CopyReads(env, start, atomic);
         this.watches = new KeyWatches(env, feeds, copyReads);
-
         this.scans = new Scans(env, topology, transport, listener);
 
         // Nodes and their ring.
