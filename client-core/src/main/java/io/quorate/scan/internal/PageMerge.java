@@ -117,7 +117,7 @@ final class PageMerge {
         int since = 0;
         for (int member = 0; member < cursors.length; member++) {
             final PageCursor cursor = cursors[member];
-            final int order = cursor == null ? 1 : lowest == null ? -1 : cursor.compareTo(lowest);
+            final int order = cursor == null ? 1 : lowest == null ? -1 : cursor.comparePlace(lowest);
             isAtKey[member] = order <= 0;
             if (order < 0) {
                 lowest = cursor;

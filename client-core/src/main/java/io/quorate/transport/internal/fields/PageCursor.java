@@ -49,7 +49,7 @@ public final class PageCursor {
         final int at = in.position();
         require(length >= 0 && length <= in.remaining() && valueLength >= 0);
         final long next = hash.hash(bytes, at, length);
-        require(nameLength < 0 || compareTo(next, bytes, at, length) < 0);
+        require(nameLength < 0 || comparePlace(next, bytes, at, length) < 0);
         token = next;
         nameAt = at;
         nameLength = length;
@@ -67,11 +67,11 @@ public final class PageCursor {
     }
 
     /** Compares the places of two records. */
-    public int compareTo(final PageCursor other) {
-        return compareTo(other.token, other.bytes, other.nameAt, other.nameLength);
+    public int comparePlace(final PageCursor other) {
+        return comparePlace(other.token, other.bytes, other.nameAt, other.nameLength);
     }
 
-    private int compareTo(final long otherToken, final byte[] other, final int at, final int length) {
+    private int comparePlace(final long otherToken, final byte[] other, final int at, final int length) {
         return token != otherToken
                 ? Long.compareUnsigned(token, otherToken)
                 : Arrays.compareUnsigned(bytes, nameAt, nameAt + nameLength, other, at, at + length);
