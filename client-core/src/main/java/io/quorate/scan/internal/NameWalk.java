@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -50,7 +50,7 @@ final class NameWalk implements Walk {
     private final ScanQuery query;
     private final Retries retries;
     private final KeyGets gets;
-    private final Set<ByteBuffer> seen = new HashSet<>();
+    private final Set<ByteBuffer> seen = new LinkedHashSet<>();
     private final BlockingQueue<Names> listed = new ArrayBlockingQueue<>(WAITING_STEPS);
     private volatile @Nullable Thread listing;
     private volatile boolean isClosed;

@@ -15,7 +15,7 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.internal.fields.PageTerms;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -116,7 +116,7 @@ final class PageRound {
         final RingSnapshot ring = topology.ring();
         final int slot = ring.slotOf(span.first());
         final List<NodeAnswer> told = new ArrayList<>();
-        final Set<Integer> refusals = new HashSet<>();
+        final Set<Integer> refusals = new LinkedHashSet<>();
         for (int rank = 0; rank < ring.replicaCount(slot); rank++) {
             final int member = ring.replica(slot, rank);
             told.add(describe(ring.node(member).name(), answers[member]));
