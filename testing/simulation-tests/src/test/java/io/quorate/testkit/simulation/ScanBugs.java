@@ -96,6 +96,21 @@ final class ScanBugs {
                             "if (true) { pages.serve"),
                     in("ScanPages", "ring.served().admits(request, reply, false)", "true")),
             bug(
+                    "PAGE_OF_ANOTHER_STORE_COUNTS",
+                    script(ScanTrustTest.class, "shouldFailWhenOtherStoresAnswerThePages"),
+                    in(
+                            "PageRequests",
+                            "!request.node.isItsStore(reply.incarnationHigh(), reply.incarnationLow())",
+                            "false")),
+            bug(
+                    "PAGE_WITHOUT_AN_EPOCH",
+                    script(ScanTrustTest.class, "shouldNameTheEpochOfItsRingWhenItAsksForAPage"),
+                    in("PageRequests", "ring.ring().epoch(),", "0,")),
+            bug(
+                    "GET_THAT_MISSES_A_SEEN_VALUE_COUNTS",
+                    of("shouldShowALargeValueWhenTheQuorumsOfAGetDoNotOverlap"),
+                    in("PageMerge", "quorums.mayGetsMiss()", "false")),
+            bug(
                     "FORMER_PLACEMENT_NEEDS_NO_QUORUM",
                     seed("scans", 218),
                     in("ScanQuorums", "ring.formerReplicas(slot)", "(1 << ring.replicaCount()) - 1")));

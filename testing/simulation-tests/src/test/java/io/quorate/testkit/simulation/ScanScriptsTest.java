@@ -24,6 +24,7 @@ import io.quorate.node.StorageNode;
 import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.store.SimulatedPurges;
+import io.quorate.quorum.Consistency;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Envelope;
 import io.quorate.quorum.internal.atomic.Lineage;
@@ -35,7 +36,9 @@ import io.quorate.testkit.ForwardingEngine;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.inprocess.Delay;
 import io.quorate.transport.inprocess.EmbeddedCluster;
+import io.quorate.transport.inprocess.FaultPlan;
 import io.quorate.transport.internal.fields.PageTerms;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.Version;
@@ -201,6 +204,21 @@ final class ScanScriptsTest {
             client.put("k", large);
 
             assertEquals(List.of(large), client.scan("").map(KeyEntry::text).toList());
+        });
+    }
+
+    @Test
+    void shouldShowALargeValueWhenTheQuorumsOfAGetDoNotOverlap() {
+        run(3, () -> {
+            engines.get(0).plant(bytes("k"), new byte[100_000], now);
+            cluster.node(0).faults().replies(FaultPlan.NONE.withDelay(Delay.fixed(Duration.ofMillis(50))));
+            try (QuorateClient weak = cluster.clientBuilder()
+                    .consistency(Consistency.EVENTUAL)
+                    .readQuorum(1)
+                    .writeQuorum(1)
+                    .connect()) {
+                assertEquals(List.of("k"), keys(weak.scan("")));
+            }
         });
     }
 
