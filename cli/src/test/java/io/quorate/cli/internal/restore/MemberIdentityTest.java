@@ -120,23 +120,23 @@ final class MemberIdentityTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"localhost 127.0.0.1, true", "localhost, false", "127.0.0.1, false"})
+    @CsvSource({"localhost 127.0.0.1, 0", "localhost, 3", "127.0.0.1, 1"})
     @Tag("full")
-    void shouldReadThroughAForwardedPortOnlyWhenTheCertificateNamesBothHosts(final String hosts, final boolean works)
+    void shouldCallAMemberThroughAForwardedPortOnlyWhenTheCertificateNamesBothHosts(final String hosts, final int code)
             throws Exception {
         final TestAuthority authority = TestAuthority.in(temp);
         final TestCertificate issued = authority.issue(Duration.ofDays(1), hosts.split(" ", -1));
         try (NodeServer node = ready(lone().peerCa(authority.certificate())
                 .grpc(options -> options.tls(new GrpcTls(null, issued.certificate(), issued.key(), null))))) {
             Cli.run(
-                            "export",
+                            "cluster",
+                            "reset-clock",
+                            "--yes",
                             "--tls-ca=" + authority.certificate(),
                             "--target=" + node.address(),
                             "--replication-factor=1",
-                            "--read-quorum=1",
-                            "--write-quorum=1",
                             "--dial-timeout=20s")
-                    .expect(works ? 0 : 3, works ? "exported" : "certificate");
+                    .expect(code, code == 0 ? "nothing was changed" : "certificate");
         }
     }
 
