@@ -1,6 +1,7 @@
 package io.quorate.scan.internal;
 
 import io.quorate.call.internal.Calls;
+import io.quorate.engine.internal.node.ProvenMembers;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.scan.NameLister;
 import io.quorate.engine.internal.scan.Scans;
@@ -95,10 +96,10 @@ final class NameWalk implements Walk {
     private void startListing() {
         if (listing == null) {
             final Topology topology = Retries.require(scans.topology());
-            final List<NodeDescriptor> members = IntStream.range(
+            final List<NodeDescriptor> members = ProvenMembers.of(IntStream.range(
                             0, topology.ring().nodeCount())
-                    .mapToObj(node -> topology.node(node).descriptor())
-                    .toList();
+                    .mapToObj(node -> topology.node(node).status(calls.env().nowNs()))
+                    .toList());
             final Thread thread = new Thread(new Listing(this, members), "quorate-scan");
             thread.setDaemon(true);
             listing = thread;

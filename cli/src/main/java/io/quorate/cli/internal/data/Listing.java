@@ -122,7 +122,7 @@ final class Listing {
                     return;
                 }
                 // A scan of Redis starts over after a failure. If that counted as progress, it could go on for ever.
-                if (step.cursor() != null || !step.keys().isEmpty()) {
+                if (step.cursor() != null) {
                     progressNs = System.nanoTime();
                     hasToldOfFailure = false;
                 }

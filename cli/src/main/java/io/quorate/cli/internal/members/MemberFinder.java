@@ -1,10 +1,10 @@
 package io.quorate.cli.internal.members;
 
 import io.quorate.QuorateClient;
-import io.quorate.cli.support.internal.option.NodeStatuses;
 import io.quorate.cli.support.internal.option.TargetCluster;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.engine.internal.node.ProvenMembers;
 import io.quorate.engine.internal.node.Reach;
 import io.quorate.engine.internal.ring.FoundCluster;
 import io.quorate.node.internal.message.ClusterHistory;
@@ -87,7 +87,7 @@ public final class MemberFinder implements AutoCloseable {
                 "--target",
                 cluster.history(),
                 timeout);
-        finder.lastMembers = NodeStatuses.reachable(TargetCluster.membersOf(client));
+        finder.lastMembers = ProvenMembers.of(TargetCluster.membersOf(client));
         return finder;
     }
 

@@ -8,6 +8,7 @@ import io.quorate.cli.support.internal.option.NodeStatuses;
 import io.quorate.cli.support.internal.option.TargetCluster;
 import io.quorate.cli.support.internal.option.TransportKind;
 import io.quorate.engine.NodeStatus;
+import io.quorate.engine.internal.node.ProvenMembers;
 import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.NodeSpace;
@@ -36,10 +37,10 @@ record MemberView(
     static MemberView of(final QuorateClient client, final ConnectionOptions reach) throws InterruptedException {
         final List<NodeStatus> nodes = NodeStatuses.sorted(withoutDeadTunnels(client));
         if (reach.transportKind() == TransportKind.REDIS) {
-            return new MemberView(nodes, Map.of(), reach.redisServers().usage(NodeStatuses.reachable(nodes)), true);
+            return new MemberView(nodes, Map.of(), reach.redisServers().usage(ProvenMembers.of(nodes)), true);
         }
         try (GrpcTransport transport = reach.grpcTransport()) {
-            final List<NodeDescriptor> asked = NodeStatuses.reachable(nodes);
+            final List<NodeDescriptor> asked = ProvenMembers.of(nodes);
             final Map<String, NodeReport> reports =
                     new LinkedHashMap<>(NodeReport.ask(transport, asked, reach.dialTimeout()));
             // One lost answer must not let a stalled member pass.

@@ -12,6 +12,7 @@ import io.quorate.cli.support.internal.program.Interruption;
 import io.quorate.cli.support.internal.program.Logging;
 import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.engine.NodeStatus;
+import io.quorate.engine.internal.node.ProvenMembers;
 import io.quorate.error.ConnectionFailedException;
 import io.quorate.internal.files.ShellWord;
 import io.quorate.load.internal.cluster.LocalNodes;
@@ -165,8 +166,7 @@ public final class UpCommand implements Callable<Integer> {
         try (GrpcTransport transport =
                 GrpcTransport.create(GrpcTransportOptions.builder().build())) {
             final ClockCheck clocks = new ClockCheck(
-                    nodes,
-                    NodeReport.ask(transport, NodeStatuses.reachable(nodes), Duration.ofSeconds(VOTE_TIMEOUT_S)));
+                    nodes, NodeReport.ask(transport, ProvenMembers.of(nodes), Duration.ofSeconds(VOTE_TIMEOUT_S)));
             nodes.stream()
                     .map(clocks::problemOf)
                     .filter(Objects::nonNull)

@@ -57,8 +57,12 @@ final class CallbackSoak {
     /** Takes targets, seconds, a seed and a transport. */
     public static void main(final String[] args) throws InterruptedException {
         OWN_LOG.setLevel(Level.OFF);
-        try (QuorateClient client =
-                NodeTransport.valueOf(args[3]).client(args[0]).maxRetries(0).connect()) {
+        try (QuorateClient client = NodeTransport.valueOf(args[3])
+                .client(args[0])
+                // Nodes in memory begin a new history when all of them are killed.
+                .followNewHistory(true)
+                .maxRetries(0)
+                .connect()) {
             System.out.println("connected");
             Poll.withinSeconds(2 * PATIENCE_S, () -> Files.exists(Path.of(START_FILE)));
             final boolean ok = new CallbackSoak(client).run(Long.parseLong(args[1]), Long.parseLong(args[2]));

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -115,15 +116,17 @@ final class UndoIT {
                 final String value = "v".repeat(2_000);
                 client.put("kept", value);
                 IntStream.range(0, 500).forEach(number -> client.atomic().set("junk/" + number, value));
-                assertThrows(OverloadedException.class, () -> IntStream.range(0, 5_000)
-                        .forEach(number -> client.put("junk/" + number, value)));
+                final String firstRefused = fill(client, value);
                 says("  full", run("ring"));
 
                 says("would delete 500 atomic keys", run("delete", "--prefix=junk/", "--atomic"));
                 says("deleted 500 atomic keys; left out 1 lease", run("delete", "--prefix=junk/", "--atomic", "--yes"));
-                assertThrows(OverloadedException.class, () -> IntStream.range(0, 5_000)
-                        .forEach(number -> client.put("junk/" + number, value)));
+                final String secondRefused = fill(client, value);
                 says("deleted", run("delete", "--prefix=junk/", "--yes", "--rate=5k"));
+                // One replica may have stored a refused put. Like a get, one scan may miss it, and the next one find
+                // it.
+                client.delete(firstRefused);
+                client.delete(secondRefused);
 
                 assertEquals("kept\n", run("keys").out());
                 assertEquals(lease.name() + "\n", run("keys", "--atomic").out());
@@ -133,6 +136,17 @@ final class UndoIT {
                 up.end();
             }
         }
+    }
+
+    /** Returns the key of the put that the full cluster has refused. */
+    private static String fill(final QuorateClient client, final String value) {
+        final AtomicInteger written = new AtomicInteger();
+        assertThrows(OverloadedException.class, () -> {
+            for (; written.get() < 5_000; written.incrementAndGet()) {
+                client.put("junk/" + written.get(), value);
+            }
+        });
+        return "junk/" + written.get();
     }
 
     private void importUsers(final int count, final String value) throws IOException {

@@ -4,7 +4,6 @@ import io.quorate.QuorateClient;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.RingHealth;
 import io.quorate.engine.internal.ring.ClockHealth;
-import io.quorate.ring.NodeDescriptor;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,14 +30,6 @@ public final class NodeStatuses {
     /** {@return the nodes sorted by name} */
     public static List<NodeStatus> sorted(final Collection<NodeStatus> nodes) {
         return nodes.stream().sorted(Comparator.comparing(NodeStatus::name)).toList();
-    }
-
-    /** {@return the Quorate nodes or Redis servers that have proved to be members, by the addresses at which they were reached} */
-    public static List<NodeDescriptor> reachable(final Collection<NodeStatus> nodes) {
-        return nodes.stream()
-                .filter(node -> node.connected() && node.lastProblem() == null && !node.olderServer())
-                .map(node -> new NodeDescriptor(node.name(), node.address(), 1, ""))
-                .toList();
     }
 
     /** {@return the state of one member} */

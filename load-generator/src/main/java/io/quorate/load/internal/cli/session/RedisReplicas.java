@@ -1,10 +1,10 @@
 package io.quorate.load.internal.cli.session;
 
 import io.quorate.QuorateClient;
-import io.quorate.cli.support.internal.option.NodeStatuses;
 import io.quorate.cli.support.internal.option.RedisReadings;
 import io.quorate.cli.support.internal.option.RedisServers;
 import io.quorate.cli.support.internal.option.TargetCluster;
+import io.quorate.engine.internal.node.ProvenMembers;
 import io.quorate.load.internal.target.QuorateTarget;
 import io.quorate.metrics.ClientListener;
 import io.quorate.target.ServerSignal;
@@ -30,7 +30,7 @@ final class RedisReplicas implements QuorateTarget.Cluster {
     @Override
     public List<ServerState> states(final QuorateClient client, final double share) {
         try {
-            return watch.read(NodeStatuses.reachable(TargetCluster.membersOf(client))).stream()
+            return watch.read(ProvenMembers.of(TargetCluster.membersOf(client))).stream()
                     .map(told -> stateOf(told, share))
                     .toList();
         } catch (final InterruptedException e) {
