@@ -307,7 +307,7 @@ class ExportIT {
 
         final Path file = Files.writeString(temp.resolve("both"), first.out() + rest.out());
         assertEquals(
-                "wrote 4,000 keys",
+                "wrote 4000 keys",
                 succeeded(Cli.run("import", "--target=" + urlOf(NodeServers.inMemory()), file.toString()))
                         .out()
                         .strip());
