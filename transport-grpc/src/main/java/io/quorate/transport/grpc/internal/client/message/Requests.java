@@ -16,6 +16,9 @@ import java.nio.ByteBuffer;
  * and the caller must check that the request fits them.
  */
 public final class Requests {
+    /** Longer values go to Quorate nodes as bytes: text is checked here, and decoded and encoded again there. */
+    private static final int MAX_TEXT_BYTES = 4 << 10;
+
     private Requests() {}
 
     static ByteString keyOf(final ReplicaRequest request) {
@@ -49,7 +52,7 @@ public final class Requests {
         } else {
             out.setRawKey(key);
         }
-        if (value.isValidUtf8()) {
+        if ((older || value.size() <= MAX_TEXT_BYTES) && value.isValidUtf8()) {
             out.setValueBytes(value);
         } else {
             out.setRawValue(value);

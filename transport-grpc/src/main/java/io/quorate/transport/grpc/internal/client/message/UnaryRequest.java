@@ -21,7 +21,7 @@ public final class UnaryRequest {
     private final byte[] valueBytes;
     private final ByteString value;
     private final boolean textKey;
-    private final boolean textValue;
+
     private final AbstractMessage message;
 
     /** Copies a request for a key. {@code older} selects the format for older servers. */
@@ -39,7 +39,7 @@ public final class UnaryRequest {
         this.value = UnsafeByteOperations.unsafeWrap(valueBytes);
         final ByteString key = UnsafeByteOperations.unsafeWrap(keyBytes);
         this.textKey = key.isValidUtf8();
-        this.textValue = value.isValidUtf8();
+
         this.message = switch (kind) {
             case ReplicaRequest.READ -> Requests.get(request, key, older);
             case ReplicaRequest.READ_VERSION -> Requests.readVersion(request, key);
@@ -80,7 +80,7 @@ public final class UnaryRequest {
     }
 
     public boolean isTextValue() {
-        return textValue;
+        return value.isValidUtf8();
     }
 
     private boolean isStore() {

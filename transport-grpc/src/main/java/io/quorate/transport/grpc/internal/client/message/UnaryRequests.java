@@ -1,6 +1,7 @@
 package io.quorate.transport.grpc.internal.client.message;
 
 import io.quorate.transport.ReplicaRequest;
+import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,19 +10,23 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. Concurrent senders evict each other's last message and have to create it again.
  */
 public final class UnaryRequests {
-    /** Larger messages are not kept, so that an idle client does not pin memory. */
+    /** Larger messages are kept only until the next collection, so that an idle client does not pin memory. */
     private static final int MAX_KEPT_BYTES = 64 << 10;
 
     private volatile @Nullable UnaryRequest last;
+    private volatile WeakReference<@Nullable UnaryRequest> lastLarge = new WeakReference<>(null);
 
     /** Returns the message of a request. {@code older} selects the format for older servers. */
     public UnaryRequest of(final ReplicaRequest request, final boolean older) {
-        final UnaryRequest known = last;
+        final boolean isLarge = request.valueLength() > MAX_KEPT_BYTES;
+        final UnaryRequest known = isLarge ? lastLarge.get() : last;
         if (known != null && known.isOf(request, older)) {
             return known;
         }
         final UnaryRequest made = new UnaryRequest(request, older);
-        if (made.message().getSerializedSize() <= MAX_KEPT_BYTES) {
+        if (isLarge) {
+            lastLarge = new WeakReference<>(made);
+        } else {
             last = made;
         }
         return made;

@@ -1,13 +1,17 @@
 package io.quorate.transport.grpc.internal.client.message;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.quorate.proto.kvstore.PutRequest;
 import io.quorate.testkit.TestRequest;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.Wire;
 import io.quorate.version.Version;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -116,6 +120,22 @@ class UnaryRequestsTest {
     void shouldNotHoldOnToLargeMessages() {
         final TestRequest large = TestRequest.store(KEY, new byte[1 << 20], VERSION);
 
-        assertNotSame(requests.of(large, false), requests.of(large, false));
+        final WeakReference<UnaryRequest> made = new WeakReference<>(requests.of(large, false));
+
+        System.gc();
+
+        assertNull(made.get());
+    }
+
+    @Test
+    void shouldShareOneMessageOfBytesWhenLargeTextGoesToSeveralNodes() {
+        final TestRequest large = TestRequest.store(KEY, Wire.ascii("x".repeat(1 << 20)), VERSION);
+        final UnaryRequest first = requests.of(large, false);
+
+        assertSame(first, requests.of(large, false));
+        assertEquals(1 << 20, ((PutRequest) first.message()).getRawValue().size());
+        assertEquals(
+                1 << 20,
+                ((PutRequest) requests.of(large, true).message()).getValue().length());
     }
 }
