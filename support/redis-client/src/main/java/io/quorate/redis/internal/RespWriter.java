@@ -137,9 +137,7 @@ public final class RespWriter {
      */
     public RespWriter part(final ByteBuffer source, final int offset, final int count) {
         ensureCapacity(count);
-        for (int i = 0; i < count; i++) {
-            bytes[length + i] = source.get(offset + i);
-        }
+        source.get(offset, bytes, length, count);
         length += count;
         return this;
     }
@@ -195,7 +193,9 @@ public final class RespWriter {
     private void ensureCapacity(final int count) {
         final int needed = Math.addExact(length, count);
         if (needed > bytes.length) {
-            final byte[] larger = new byte[(int) Math.min(Integer.MAX_VALUE - 8L, Math.max(needed, 2L * bytes.length))];
+            // With room for the arguments that follow a large value, which would otherwise be copied once more.
+            final byte[] larger = new byte
+                    [(int) Math.min(Integer.MAX_VALUE - 8L, Math.max((long) needed + FIRST_BYTES, 2L * bytes.length))];
             System.arraycopy(bytes, 0, larger, 0, length);
             bytes = larger;
         }
