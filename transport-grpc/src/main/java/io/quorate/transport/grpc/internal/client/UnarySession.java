@@ -166,8 +166,7 @@ final class UnarySession implements Session {
         }
         final boolean fits = (!Requests.isTombstone(request) || takes(Capabilities.TOMBSTONE, "deletes", call))
                 && takesKey(outgoing, call)
-                && (peer.can(Capabilities.BINARY)
-                        || outgoing.isTextValue()
+                && (!((PutRequest) outgoing.message()).hasRawValue()
                         || takes(Capabilities.BINARY, "a value that is not UTF-8", call));
         if (fits) {
             start(call, KVStoreGrpc.getPutMethod(), (PutRequest) outgoing.message());

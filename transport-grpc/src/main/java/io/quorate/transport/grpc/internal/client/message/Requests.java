@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 /**
  * Converts SPI requests into gRPC messages.
  *
- * <p>Text uses the contract's fields, other bytes the raw fields of Quorate nodes; never both. Older servers get only the contract's own fields,
+ * <p>Short text uses the contract's fields, anything else the raw fields of Quorate nodes; never both. Older servers get only the contract's own fields,
  * and the caller must check that the request fits them.
  */
 public final class Requests {

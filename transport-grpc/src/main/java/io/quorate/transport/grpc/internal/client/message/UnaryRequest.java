@@ -79,10 +79,6 @@ public final class UnaryRequest {
         return textKey;
     }
 
-    public boolean isTextValue() {
-        return value.isValidUtf8();
-    }
-
     private boolean isStore() {
         return ReplicaRequest.hasStoreReply(kind);
     }
