@@ -55,6 +55,21 @@ final class RecordCacheBugs {
                             "if ((int) stamp != 0 ||",
                             "if ((int) stamp == 0) { " + PAUSE + " } if ((int) stamp != 0 ||")),
             bug(
+                    "READ_OF_THE_VERSION_FILLS_AFTER_A_WRITE",
+                    READS,
+                    in(
+                            "RecordCache",
+                            "segment.stamps[stampOf(hash)] == stamp",
+                            "(!wantValue || segment.stamps[stampOf(hash)] == stamp)"),
+                    in(
+                            "RecordCache",
+                            "if ((int) stamp != 0 ||",
+                            "if ((int) stamp == 0 && !wantValue) { " + PAUSE + " } if ((int) stamp != 0 ||")),
+            bug(
+                    "RING_GROWS_BY_A_PAGE_THAT_IT_HAS",
+                    WRAP,
+                    in("CacheSegment", "ringPages++;", "ring[ringPages] = ring[ringPages / 2]; ringPages++;")),
+            bug(
                     "ORDER_OF_TWO_KEYS_LOST",
                     ORDER,
                     in("RecordCache", "segment.records.evict(hash);", ""),

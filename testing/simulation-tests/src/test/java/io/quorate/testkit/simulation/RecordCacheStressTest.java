@@ -80,7 +80,13 @@ final class RecordCacheStressTest {
             writers.add(random -> writeSteps(own));
         }
         final Consumer<Random> reader = random -> readAndCheck(random.nextInt(HOT_KEYS));
-        race(writers, List.of(reader, reader, random -> compareWithDisk(random.nextInt(HOT_KEYS))));
+        race(
+                writers,
+                List.of(
+                        reader,
+                        random -> readVersionAndCheck(random.nextInt(HOT_KEYS)),
+                        reader,
+                        random -> compareWithDisk(random.nextInt(HOT_KEYS))));
     }
 
     /** A frame that begins with a key on the disk hands its other misses to the readers too. A drop leaves no entry, so the next get misses. */
@@ -180,6 +186,7 @@ final class RecordCacheStressTest {
         final int first = 100;
         final int count = 2_000;
         final AtomicInteger written = new AtomicInteger();
+        final AtomicLongArray acknowledged = new AtomicLongArray(first + count);
         final Consumer<Random> writer = random -> {
             assertTrue(engine.cacheFill() < 1);
             for (int step = 0; step < 4 * count; step++) {
@@ -187,6 +194,7 @@ final class RecordCacheStressTest {
                 final byte[] value = new byte[2_000 + step];
                 Arrays.fill(value, (byte) key);
                 await(send(TestRequest.store(key(key), value, new Version(value.length, 1))));
+                acknowledged.set(key, value.length);
                 written.set(Math.min(count, step + 1));
             }
             assertEquals(1, engine.cacheFill(), 0.2, "seed " + seed);
@@ -198,7 +206,9 @@ final class RecordCacheStressTest {
             ahead.add(0, Integer.BYTES, true);
             ahead.addAtomic(0, Integer.BYTES);
             ((Prefetcher) engine).prefetch(ahead);
+            final long before = acknowledged.get(key);
             final TestReply reply = await(send(TestRequest.read(key(key))));
+            assertTrue(reply.timestamp() >= before, "an old value, seed " + seed);
             final byte[] expected = new byte[(int) Math.min(reply.timestamp(), 1 << 20)];
             Arrays.fill(expected, (byte) key);
             assertTrue(Arrays.equals(expected, reply.value()), "a torn value, seed " + seed);
@@ -243,6 +253,16 @@ final class RecordCacheStressTest {
             assertTrue(Arrays.equals(value(key, reply.timestamp()), reply.value()), "a torn value, seed " + seed);
         }
         return noteShown("a read", key, before, reply.timestamp());
+    }
+
+    /** The first phase of a put. It fills the cache by a rule of its own. */
+    private void readVersionAndCheck(final int key) {
+        final long before = known.get(key);
+        noteShown(
+                "a read of the version",
+                key,
+                before,
+                await(send(TestRequest.readVersion(key(key)))).timestamp());
     }
 
     /** A scan passes the cache by, and shows only what is synced. So it must not be behind a read, nor a later read behind it. */
