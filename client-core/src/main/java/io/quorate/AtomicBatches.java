@@ -25,13 +25,14 @@ import java.util.function.BiFunction;
 record AtomicBatches(AtomicCalls view) {
 
     private static final Action<AtomicValue> GET = new Action<>(
+            "getAll",
             OperationKind.ATOMIC_GET,
             Content.NONE,
             none -> Changes.GET,
             verdict -> AtomicCalls.valueOf(verdict.after()));
 
-    private static final Action<Boolean> DELETE =
-            new Action<>(OperationKind.ATOMIC_WRITE, Content.NONE, none -> Changes.DELETE, Verdict::isApplied);
+    private static final Action<Boolean> DELETE = new Action<>(
+            "deleteAll", OperationKind.ATOMIC_WRITE, Content.NONE, none -> Changes.DELETE, Verdict::isApplied);
 
     /** Released programs rely on one timeout for a whole {@code getAll}. */
     <R> CallFuture<R> getAll(final BatchEntries<AtomicValue, R> entries) {
@@ -43,11 +44,11 @@ record AtomicBatches(AtomicCalls view) {
     }
 
     <R> CallFuture<R> setAll(final BatchEntries<Version, R> entries) {
-        return writeAll(Changes::set, entries);
+        return writeAll("setAll", Changes::set, entries);
     }
 
     <R> CallFuture<R> putAll(final BatchEntries<Version, R> entries) {
-        return writeAll(Changes::put, entries);
+        return writeAll("putAll", Changes::put, entries);
     }
 
     <R> CallFuture<R> deleteAll(final BatchEntries<Boolean, R> entries) {
@@ -55,8 +56,9 @@ record AtomicBatches(AtomicCalls view) {
     }
 
     private <R> CallFuture<R> writeAll(
-            final BiFunction<byte[], Ttl, Change> write, final BatchEntries<Version, R> entries) {
+            final String name, final BiFunction<byte[], Ttl, Change> write, final BatchEntries<Version, R> entries) {
         final Action<Version> action = new Action<>(
+                name,
                 OperationKind.ATOMIC_WRITE,
                 view.purpose() == AtomicCalls.Purpose.CACHE ? Content.CACHE : Content.DATA,
                 value -> write.apply(value, view.ttl()),

@@ -184,7 +184,7 @@ record AtomicCalls(
     /** An update whose function also depends on the version of the present value. */
     CallFuture<AtomicResult> updateVersioned(
             final byte[] key, final Function<@Nullable Version, UnaryOperator<byte @Nullable []>> function) {
-        final Change change = present -> updateBy(function.apply(present == null ? null : present.version()))
+        final Changes.Updating change = present -> updateBy(function.apply(present == null ? null : present.version()))
                 .editOf(present);
         return change(key, null, engine().guarded(change));
     }

@@ -5,6 +5,7 @@ import io.quorate.call.internal.Startup;
 import io.quorate.engine.Replication;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.EngineConfig.Adopted;
+import io.quorate.engine.internal.atomic.HostName;
 import io.quorate.metrics.ClientListener;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
@@ -15,6 +16,7 @@ import io.quorate.ring.internal.Seeds;
 import io.quorate.time.Env;
 import io.quorate.transport.DialTimeout;
 import io.quorate.transport.Transport;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.UrlSecurity;
 import io.quorate.validation.KeyValuePolicy;
@@ -107,6 +109,9 @@ public final class QuorateClientBuilder {
     private int repairsPerSecond = LIMITS.repairsPerSecond();
     private int failuresUntilSick = LIMITS.failuresUntilSick();
     private @Nullable Integer batchConcurrency;
+    private @Nullable String name;
+    private Duration slowCallThreshold = Duration.ofNanos(EngineConfig.Reports.DEFAULT.slowCallNs());
+    private boolean slowCallKeys;
 
     QuorateClientBuilder() {
         this.url = null;
@@ -183,6 +188,43 @@ public final class QuorateClientBuilder {
      */
     public QuorateClientBuilder listener(final ClientListener newListener) {
         listener = Objects.requireNonNull(newListener, "listener");
+        return this;
+    }
+
+    /**
+     * Sets the name under which {@code quorate top} shows this client. Default: its process and host, as in {@code 4711@web-3}.
+     *
+     * @param newName 1 to 200 characters
+     * @return this builder
+     * @since 0.10.0
+     */
+    public QuorateClientBuilder name(final String newName) {
+        name = Objects.requireNonNull(newName, "name");
+        return this;
+    }
+
+    /**
+     * Sets the time from which a call is slow. The listener, the call's span and the logger {@code io.quorate.slow} then learn where its time went.
+     * Default: 100 ms.
+     *
+     * @param threshold more than 0 and at most 24 hours
+     * @return this builder
+     * @since 0.10.0
+     */
+    public QuorateClientBuilder slowCallThreshold(final Duration threshold) {
+        slowCallThreshold = Objects.requireNonNull(threshold, "slowCallThreshold");
+        return this;
+    }
+
+    /**
+     * Sets whether logs, spans and flight recordings show the key of a slow call. The listener always has it. Default: false.
+     *
+     * @param showsKeys true only if no key is a secret or personal data
+     * @return this builder
+     * @since 0.10.0
+     */
+    public QuorateClientBuilder slowCallKeys(final boolean showsKeys) {
+        slowCallKeys = showsKeys;
         return this;
     }
 
@@ -634,10 +676,21 @@ public final class QuorateClientBuilder {
                         true,
                         followNewHistory,
                         true),
-                writeOrder);
+                writeOrder,
+                reports());
         final int batch =
                 batchConcurrency == null ? Math.min(DEFAULT_BATCH_CONCURRENCY, maxInFlight) : batchConcurrency;
         return new ClientConfig(engine, used, closesIt, env, listener, batch);
+    }
+
+    private EngineConfig.Reports reports() {
+        if (name != null) {
+            OptionChecks.range("the length of name", name.length(), 1, Introduction.MAX_NAME_CHARS);
+        }
+        return new EngineConfig.Reports(
+                Introduction.ofNewClient(name == null ? ProcessHandle.current().pid() + "@" + HostName.LOCAL : name),
+                OptionChecks.durationNs("slowCallThreshold", slowCallThreshold),
+                slowCallKeys);
     }
 
     private long defaultAttemptTimeoutNs(final long requestNs) {

@@ -76,6 +76,9 @@ final class UrlOptions {
             case MAX_PENDING_REPAIRS -> builder.maxPendingRepairs(number(given));
             case REPAIRS_PER_SECOND -> builder.repairsPerSecond(number(given));
             case BATCH_CONCURRENCY -> builder.batchConcurrency(number(given));
+            case CLIENT_NAME -> builder.name(value(given, String.class));
+            case SLOW_CALL_THRESHOLD -> builder.slowCallThreshold(time(given));
+            case SLOW_CALL_KEYS -> builder.slowCallKeys(value(given, Boolean.class));
             default -> {
                 // Set together with others, or the transport's.
             }

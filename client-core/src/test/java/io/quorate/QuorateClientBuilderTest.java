@@ -1,6 +1,7 @@
 package io.quorate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.call.internal.ClientConfig;
 import io.quorate.engine.internal.EngineConfig;
+import io.quorate.engine.internal.atomic.HostName;
 import io.quorate.metrics.ClientListener;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.validation.KeyValuePolicy;
 import java.time.Duration;
 import java.util.List;
@@ -86,6 +89,9 @@ class QuorateClientBuilderTest {
                 .readFanOut(ReadFanOut.QUORUM)
                 .zone("eu-1a")
                 .largeValueBytes(37)
+                .name("orders")
+                .slowCallThreshold(Duration.ofNanos(38))
+                .slowCallKeys(true)
                 .check();
         assertEquals(
                 new EngineConfig(
@@ -99,12 +105,30 @@ class QuorateClientBuilderTest {
                         new EngineConfig.Limits(31, 3_200, 33, 34, 35, 36),
                         new EngineConfig.Reads(ReadFanOut.QUORUM, "eu-1a", 37),
                         new EngineConfig.Start(Set.of(), false, false, true, false, true),
-                        null),
+                        null,
+                        new EngineConfig.Reports(
+                                new Introduction(
+                                        "orders",
+                                        config.engine().reports().client().instance()),
+                                38,
+                                true)),
                 config.engine());
         assertSame(env, config.env());
         assertSame(listener, config.listener());
         assertEquals(30, config.batchConcurrency());
         assertEquals(false, config.closeTransport());
+    }
+
+    @Test
+    void shouldNameItselfByProcessAndHostWhenItHasNoName() {
+        final Introduction one = valid().check().engine().reports().client();
+
+        assertEquals(ProcessHandle.current().pid() + "@" + HostName.LOCAL, one.name());
+        assertNotEquals(
+                one.instance(), valid().check().engine().reports().client().instance());
+        assertThrows(IllegalArgumentException.class, () -> valid().name("").check());
+        assertThrows(IllegalArgumentException.class, () -> valid().name("x".repeat(201))
+                .check());
     }
 
     @Test

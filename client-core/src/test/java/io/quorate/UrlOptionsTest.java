@@ -11,6 +11,7 @@ import io.quorate.quorum.ReadFanOut;
 import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.Parameter;
 import io.quorate.url.internal.Scheme;
@@ -45,7 +46,8 @@ class UrlOptionsTest {
                 + "&max-pending-repairs=34&repairs-per-second=35&failures-until-sick=36&batch-concurrency=30"
                 + "&read-fan-out=quorum&client-zone=eu-1a&large-value-bytes=37&hash=murmur3-32&vnodes=17"
                 + "&follow-new-history&replication-factor=5&read-quorum=4&write-quorum=1&consistency=eventual&binary&max-key-bytes=21"
-                + "&max-value-bytes=2KiB&connect-in-background&adaptive-window=false&write-order=real-time";
+                + "&max-value-bytes=2KiB&connect-in-background&adaptive-window=false&write-order=real-time"
+                + "&client-name=orders&slow-call-threshold=38us&slow-call-keys";
 
         final ClientConfig config = check(QuorateClient.builder(url));
 
@@ -62,7 +64,13 @@ class UrlOptionsTest {
                         new EngineConfig.Limits(31, 3_072, 33, 34, 35, 36, false),
                         new EngineConfig.Reads(ReadFanOut.QUORUM, "eu-1a", 37),
                         new EngineConfig.Start(Set.of(), true, false, true, true, true),
-                        WriteOrder.REAL_TIME),
+                        WriteOrder.REAL_TIME,
+                        new EngineConfig.Reports(
+                                new Introduction(
+                                        "orders",
+                                        config.engine().reports().client().instance()),
+                                38_000,
+                                true)),
                 config.engine());
         assertEquals(30, config.batchConcurrency());
         final Set<Parameter> ofClient = Arrays.stream(Parameter.values())

@@ -65,6 +65,14 @@ public interface TracingListener extends ClientListener {
         void onNoReply(String node, byte request, long latencyNs, int code);
 
         /**
+         * The operation was slow. {@link #onEnd} follows.
+         *
+         * @param call where its time went; for a key of a batch, that of this key
+         * @since 0.10.0
+         */
+        default void onSlow(final SlowCall call) {}
+
+        /**
          * The caller has its answer. Late replies may follow.
          *
          * @param error the error that the caller gets, or null if the operation succeeded

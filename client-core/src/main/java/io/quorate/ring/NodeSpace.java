@@ -1,6 +1,6 @@
 package io.quorate.ring;
 
-import java.util.Locale;
+import io.quorate.ring.internal.ByteCounts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +33,6 @@ public record NodeSpace(
     private static final int CACHE_PERCENT = 60;
 
     private static final long LARGE_WRITE_BYTES = 4 << 20;
-    private static final int KIB = 1_024;
-    private static final String UNIT_PREFIXES = "KMGTPE";
 
     /** Checks the ranges. Cuts the text to one short line of ASCII, so that no text keeps a client from its ring. */
     public NodeSpace {
@@ -95,10 +93,10 @@ public record NodeSpace(
 
     /** {@return the used and allowed space for people, such as "3.0 MiB of 4.0 MiB (75%)"} */
     public String usageText() {
-        return sizeText(usedBytes) + " of "
+        return ByteCounts.text(usedBytes) + " of "
                 + (allowedBytes == UNKNOWN
                         ? "an unknown limit"
-                        : sizeText(allowedBytes) + " (" + (long) usedPercent() + "%)");
+                        : ByteCounts.text(allowedBytes) + " (" + (long) usedPercent() + "%)");
     }
 
     /** {@return what operators should know if the store is nearly full, otherwise null} */
@@ -109,15 +107,5 @@ public record NodeSpace(
         return "its store is " + (isFull() ? "full" : "nearly full") + " at " + usageText()
                 + (purgeObstacle == null ? "" : ", and its purge is blocked (" + purgeObstacle + ")")
                 + ": see docs/capacity.md";
-    }
-
-    private static String sizeText(final long bytes) {
-        double size = (double) bytes / KIB;
-        int prefix = 0;
-        while (size >= KIB) {
-            size /= KIB;
-            prefix++;
-        }
-        return String.format(Locale.ROOT, "%.1f %ciB", size, UNIT_PREFIXES.charAt(prefix));
     }
 }

@@ -36,7 +36,11 @@ public final class AtomicBatch<T, R> extends Batch<T, R> {
      * @param <T> result of one key
      */
     public record Action<T>(
-            OperationKind kind, Content content, Function<byte[], Change> change, Function<Verdict, T> reader) {}
+            String name,
+            OperationKind kind,
+            Content content,
+            Function<byte[], Change> change,
+            Function<Verdict, T> reader) {}
 
     private final AtomicEngine atomic;
     private final Action<T> action;
@@ -48,7 +52,7 @@ public final class AtomicBatch<T, R> extends Batch<T, R> {
             final BatchEntries<T, R> entries,
             final BatchTimeout timeout,
             final @Nullable Executor executor) {
-        super(calls, action.kind(), entries, timeout, executor);
+        super(calls, action.kind(), action.name(), entries, timeout, executor);
         this.atomic = calls.engine().part(AtomicEngine.class);
         this.action = action;
     }

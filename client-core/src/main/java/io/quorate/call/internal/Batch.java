@@ -5,8 +5,11 @@ import static io.quorate.call.internal.BatchStage.Simple.ENDED;
 import static io.quorate.call.internal.BatchStage.Simple.RUNNING;
 
 import io.quorate.engine.internal.OpenBatches;
+import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.observe.GuardedTrace;
+import io.quorate.engine.internal.observe.SlowBatch;
+import io.quorate.engine.internal.observe.SlowCalls;
 import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
@@ -74,6 +77,8 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     private final OpenBatches batches;
     private final BatchWindow window;
     private final Progress progress = new Progress();
+    private final SlowBatch slow;
+    private final long batchCalledNs;
     private final OpenOperations open = new OpenOperations();
     private final AtomicReference<BatchStage> stage = new AtomicReference<>(RUNNING);
     private final AtomicInteger pumps = new AtomicInteger();
@@ -107,6 +112,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     Batch(
             final Calls calls,
             final OperationKind kind,
+            final String operation,
             final BatchEntries<T, R> entries,
             final BatchTimeout timeout,
             final @Nullable Executor executor) {
@@ -121,7 +127,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
                 calls.gate().maxOperations(),
                 calls.gate().maxBytes());
         this.order = new BatchOrder(entries.size());
-        this.deadlineNs = calls.env().nowNs() + timeout.ns();
+        this.slow = new SlowBatch(operation, entries.size());
+        this.batchCalledNs = calls.env().nowNs();
+        this.deadlineNs = batchCalledNs + timeout.ns();
         this.undecided = new AtomicInteger(entries.size());
     }
 
@@ -429,6 +437,18 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         if (!tryEnd()) {
             return;
         }
+        final long latencyNs = calls.env().nowNs() - batchCalledNs;
+        answer();
+        final Runnable report =
+                calls.engine().part(SlowCalls.class).reportOf(kind, slow, latencyNs, succeeded.get() < entries.size());
+        if (report != null) {
+            // As a continuation, since listeners and logs may block, and this thread may be at work for all atomic
+            // keys.
+            calls.engine().part(AtomicEngine.class).complete(List.of(report));
+        }
+    }
+
+    private void answer() {
         final R whole;
         try {
             if (isCancelRequested()) {
@@ -501,6 +521,11 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         @Override
         public final boolean hasBlockedCaller() {
             return caller != null;
+        }
+
+        @Override
+        public final SlowBatch slowBatch() {
+            return slow;
         }
 
         @Override
@@ -608,6 +633,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             if (entries.size() > 1 && entries.size() <= calls.batchConcurrency()) {
                 try {
                     permits.set(calls.pacing().awaitBatch(entries.size(), timeout.ns()));
+                    slow.noteWait(calls.env().nowNs() - batchCalledNs);
                 } catch (final InterruptedException e) {
                     Thread.currentThread().interrupt();
                     stage.set(CANCELLED);
@@ -639,7 +665,11 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         }
 
         private void resume(final BatchStage.Stalled stalled) throws InterruptedException {
+            final long stalledNs = calls.env().nowNs();
             final AdmissionState admission = calls.gate().await(stalled.bytes(), stalled.untilNs());
+            if (!stalled.isBehindOwnKeys()) {
+                slow.noteWait(calls.env().nowNs() - stalledNs);
+            }
             try {
                 if (Thread.interrupted()) {
                     throw new InterruptedException();

@@ -113,6 +113,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
             final long leftNs,
             final ResultReader<T> reader) {
         final BlockingCall<T> call = new BlockingCall<>(reader, calls.env());
+        call.noteWait(timeoutNs - leftNs);
         if (leftNs <= 0) {
             call.admissionState(WaitingCaller.AdmissionState.TOO_LATE);
         }

@@ -40,8 +40,16 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
             final ResultReader<T> reader,
             final BatchTimeout timeout,
             final @Nullable Executor executor) {
-        super(calls, kind, entries, timeout, executor);
+        super(calls, kind, nameOf(kind), entries, timeout, executor);
         this.reader = reader;
+    }
+
+    private static String nameOf(final OperationKind kind) {
+        return switch (kind) {
+            case PUT -> "putAll";
+            case DELETE -> "deleteAll";
+            default -> "getAll";
+        };
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.RingConfig;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.validation.KeyValuePolicy;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param reads which replicas a get asks, and for what
  * @param start how the client finds its cluster
  * @param writeOrder what the user has chosen; null for the default, which depends on level, quorum and servers
+ * @param reports what the client tells operators
  */
 public record EngineConfig(
         List<String> seeds,
@@ -39,7 +41,18 @@ public record EngineConfig(
         Limits limits,
         Reads reads,
         Start start,
-        @Nullable WriteOrder writeOrder) {
+        @Nullable WriteOrder writeOrder,
+        Reports reports) {
+    /**
+     * What the client tells operators.
+     *
+     * @param client how it introduces itself to nodes
+     * @param slowCallNs the time from which a call is slow
+     * @param showsKeys whether the text of a slow call has its key
+     */
+    public record Reports(Introduction client, long slowCallNs, boolean showsKeys) {
+        public static final Reports DEFAULT = new Reports(Introduction.NONE, 100_000_000L, false);
+    }
 
     /**
      * Creates a configuration with {@link Start#DEFAULT}.
@@ -64,7 +77,19 @@ public record EngineConfig(
             final Timing timing,
             final Limits limits,
             final Reads reads) {
-        this(seeds, ring, readQuorum, writeQuorum, consistency, policy, timing, limits, reads, Start.DEFAULT, null);
+        this(
+                seeds,
+                ring,
+                readQuorum,
+                writeQuorum,
+                consistency,
+                policy,
+                timing,
+                limits,
+                reads,
+                Start.DEFAULT,
+                null,
+                Reports.DEFAULT);
     }
 
     /** {@return the settings that hold unless the cluster announces others for {@link Start#adopted()}} */

@@ -13,6 +13,7 @@ import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.observe.SlowCalls;
 import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.engine.internal.operation.Admission;
 import io.quorate.engine.internal.operation.ChunkSlot;
@@ -127,6 +128,7 @@ public final class QuorumEngine implements Engine {
     private final Stamps stamps;
     private final NewVersions newVersions;
     private final GuardedListener listener;
+    private final SlowCalls slow;
 
     /**
      * Creates an engine; {@link #start} starts it.
@@ -179,6 +181,8 @@ public final class QuorumEngine implements Engine {
                 this::atomicWindowSize));
         this.overload = new Overload(env, metrics);
         this.listener = new GuardedListener(clientListener, metrics);
+        this.slow =
+                new SlowCalls(config.reports().slowCallNs(), config.reports().showsKeys(), env, listener);
         this.shards =
                 new Shards(LentLoop.of(transport), slots, gate, window, limits.maxLingering(), env, metrics, listener);
 
@@ -190,7 +194,7 @@ public final class QuorumEngine implements Engine {
         this.stamps = new Stamps(env);
         this.feeds = new Feeds(env, topology, replication, metrics, listener);
         final OperationAccounting accounting = new OperationAccounting(
-                env, stamps, attemptTimeoutNs, metrics, listener, topology, feeds.copies(), overload);
+                env, stamps, attemptTimeoutNs, metrics, listener, topology, feeds.copies(), overload, slow);
         final OperationSetup setup =
                 new OperationSetup(config, replication, protocol, env, admission, stamps, accounting);
         this.newVersions = new NewVersions(replication, topology, setup, env);
@@ -607,6 +611,9 @@ public final class QuorumEngine implements Engine {
         }
         if (type.isInstance(gate)) {
             return type.cast(gate);
+        }
+        if (type.isInstance(slow)) {
+            return type.cast(slow);
         }
         if (type.isInstance(batches)) {
             return type.cast(batches);

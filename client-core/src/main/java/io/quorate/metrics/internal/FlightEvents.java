@@ -2,6 +2,7 @@ package io.quorate.metrics.internal;
 
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
+import io.quorate.metrics.SlowCall;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ import jdk.jfr.Timespan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's events for the JDK's Flight Recorder. Off until a recording enables them; {@code deploy/jfr/quorate.jfc} does. They never show a key.
+ * The client's events for the JDK's Flight Recorder. Off until a recording enables them; {@code deploy/jfr/quorate.jfc} does. They show a key only if the client says so.
  *
  * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None while the event is off, and none for operations faster than the recording's threshold.
  */
@@ -31,18 +32,39 @@ public final class FlightEvents {
     private FlightEvents() {}
 
     /**
+     * Whether a recording takes operations that took this long.
+     *
+     * @param latencyNs time since the start of an operation
+     * @return false without a recording
+     */
+    public static boolean takesOperation(final long latencyNs) {
+        return mayRecord() && OperationEvent.PROBE.isEnabled() && latencyNs >= LatencyThreshold.minNs;
+    }
+
+    /**
      * An operation was decided.
      *
      * @param operation {@link OperationKind#code()}
      * @param latencyNs time since its start
      * @param error why it failed, or null
+     * @param account where its time went; null if that is not known
      */
-    public static void operation(final byte operation, final long latencyNs, final @Nullable QuorateException error) {
-        if (mayRecord() && OperationEvent.PROBE.isEnabled() && latencyNs >= LatencyThreshold.minNs) {
+    public static void operation(
+            final byte operation,
+            final long latencyNs,
+            final @Nullable QuorateException error,
+            final @Nullable SlowCall account) {
+        final long calledAgoNs = account == null ? latencyNs : account.latencyNs();
+        if (takesOperation(calledAgoNs)) {
             final OperationEvent event = new OperationEvent();
             event.operation = nameOf(operation);
-            event.latencyNs = latencyNs;
+            event.latencyNs = calledAgoNs;
             event.error = error == null ? null : error.getClass().getSimpleName();
+            if (account != null) {
+                event.call = account.operation();
+                event.cause = account.cause().name();
+                event.account = account.toString();
+            }
             event.commit();
         }
     }
@@ -142,7 +164,7 @@ public final class FlightEvents {
 
     @Name("quorate.Operation")
     @Label("Operation")
-    @Description("A get, put or delete that took at least the time in the setting latency.")
+    @Description("An operation that took at least the time in the setting latency.")
     @Category("Quorate")
     @Enabled(false)
     @StackTrace(false)
@@ -160,6 +182,18 @@ public final class FlightEvents {
         @Label("Error")
         @Nullable
         String error;
+
+        @Label("Call")
+        @Nullable
+        String call;
+
+        @Label("Main Cause")
+        @Nullable
+        String cause;
+
+        @Label("Account")
+        @Nullable
+        String account;
 
         /** Called by the Flight Recorder when it commits the event. */
         @SettingDefinition

@@ -59,6 +59,9 @@ class FlightEventsTest {
         byName.get("quorate.Operation")
                 .forEach(event -> slow.add(event.getString("operation") + " " + event.getDuration("latencyNs")));
         assertEquals(List.of("GET " + Duration.ofMillis(25)), slow, "the fast ones are left out");
+        final RecordedEvent get = byName.get("quorate.Operation").get(0);
+        assertEquals("get REPLICA", get.getString("call") + " " + get.getString("cause"));
+        assertTrue(get.getString("account").matches("get took 25 ms: .* in its read.*"), get.getString("account"));
         assertEquals(6, byName.get("quorate.Connection").size(), "three nodes of two clients");
         assertEquals(1, byName.get("quorate.RingChange").get(0).getLong("epoch"));
         assertTrue(byName.get("quorate.Overload").get(0).getString("reason").contains("maxInFlight=1"));

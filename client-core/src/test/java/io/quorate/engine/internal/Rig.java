@@ -221,7 +221,8 @@ final class Rig implements AutoCloseable {
                 limits,
                 reads,
                 new EngineConfig.Start(Set.of(), false, false, true, followsNewHistory, refusesUnsafeQuorums),
-                writeOrder);
+                writeOrder,
+                EngineConfig.Reports.DEFAULT);
         engine = new QuorumEngine(config, env, transport, listener);
         if (!scripted) {
             capabilities(Capabilities.QUORATE_NODE);

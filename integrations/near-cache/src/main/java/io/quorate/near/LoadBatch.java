@@ -41,6 +41,7 @@ final class LoadBatch<R> implements BatchEntries<Reading, Boolean>, SharedGets {
             return new PlainBatch<>(calls, options.kind(), entries, Reading::of, timeout, null);
         }
         final AtomicBatch.Action<Reading> get = new AtomicBatch.Action<>(
+                "getAll",
                 options.kind(),
                 AtomicBatch.Content.NONE,
                 value -> Changes.GET,

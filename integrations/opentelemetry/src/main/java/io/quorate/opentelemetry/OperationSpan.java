@@ -7,6 +7,7 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import io.quorate.error.QuorateException;
+import io.quorate.metrics.SlowCall;
 import io.quorate.metrics.TracingListener.OperationTrace;
 import io.quorate.ring.internal.HostPort;
 import io.quorate.transport.ReplicaListener;
@@ -48,6 +49,13 @@ final class OperationSpan implements OperationTrace {
     @Override
     public void onNoReply(final String node, final byte request, final long latencyNs, final int code) {
         request(node, request, latencyNs, causeOf(code));
+    }
+
+    @Override
+    public void onSlow(final SlowCall call) {
+        span.setAttribute("quorate.slow.call", call.operation());
+        span.setAttribute("quorate.slow.cause", call.cause().name());
+        span.setAttribute("quorate.slow.account", call.toString());
     }
 
     @Override

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * {@code QuorateClient.builder().listener(new QuorateTracing(openTelemetry))}. Extend it to hear other events as well.
  *
  * <p><b>Names.</b> Follow OpenTelemetry's conventions for databases: the span {@code get} has {@code db.system.name}, {@code db.operation.name} and,
- * if it failed, {@code error.type}. The spans of requests also have {@code server.address} and {@code server.port}. Keys and values are never shown.
+ * if it failed, {@code error.type}. The spans of requests also have {@code server.address} and {@code server.port}. A slow operation
+ * has {@code quorate.slow.call}, {@code quorate.slow.cause} and {@code quorate.slow.account}. Values are never shown.
  *
  * <p><b>Sampling.</b> An operation is traced if the caller's span is. Without a span of the caller, a given share is offered to the SDK, whose sampler
  * decides.

@@ -1,6 +1,7 @@
 package io.quorate.opentelemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,14 +20,19 @@ import io.opentelemetry.sdk.trace.samplers.Sampler;
 import io.quorate.QuorateClient;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.OperationKind;
+import io.quorate.metrics.SlowCall;
+import io.quorate.transport.inprocess.Delay;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.inprocess.EmbeddedNode;
+import io.quorate.transport.inprocess.FaultPlan;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -76,6 +82,31 @@ class QuorateTracingTest {
             assertEquals(
                     ValidationException.class.getName(), refused.getAttributes().get(ERROR));
             assertEquals(StatusCode.ERROR, refused.getStatus().getStatusCode());
+        }
+    }
+
+    @Test
+    void shouldGiveTheSpanTheListenersAccountWhenACallIsSlow() {
+        final List<SlowCall> heard = new CopyOnWriteArrayList<>();
+        try (OpenTelemetrySdk sdk = sdk(Sampler.alwaysOn());
+                EmbeddedCluster cluster = EmbeddedCluster.start(3);
+                QuorateClient client = client(cluster, new QuorateTracing(sdk) {
+                    @Override
+                    public void onSlowCall(final SlowCall call) {
+                        heard.add(call);
+                    }
+                })) {
+            cluster.nodes().forEach(node -> node.faults()
+                    .replies(FaultPlan.NONE.withDelay(Delay.fixed(Duration.ofMillis(120)))));
+
+            client.atomic().increment("secret", 1);
+
+            final SpanData span = only("atomic_write");
+            assertEquals("increment", span.getAttributes().get(AttributeKey.stringKey("quorate.slow.call")));
+            assertEquals("REPLICA", span.getAttributes().get(AttributeKey.stringKey("quorate.slow.cause")));
+            assertEquals(
+                    heard.get(0).toString(), span.getAttributes().get(AttributeKey.stringKey("quorate.slow.account")));
+            assertFalse(span.getAttributes().toString().contains("secret"));
         }
     }
 

@@ -4,12 +4,13 @@ import io.micrometer.tracing.Span;
 import io.micrometer.tracing.Tracer;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
+import io.quorate.metrics.SlowCall;
 import io.quorate.metrics.TracingListener;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Gives an operation a span if its caller's span is sampled. Other operations cost a look at the current span. Keys and values are not shown. */
+/** Gives an operation a span if its caller's span is sampled. Other operations cost a look at the current span. Values are never shown. */
 final class OperationSpans implements TracingListener {
 
     private static final int HEX = 16;
@@ -62,6 +63,13 @@ final class OperationSpans implements TracingListener {
         @Override
         public void onNoReply(final String node, final byte request, final long latencyNs, final int code) {
             span.event("no reply from " + node);
+        }
+
+        @Override
+        public void onSlow(final SlowCall call) {
+            span.tag("quorate.slow.call", call.operation());
+            span.tag("quorate.slow.cause", call.cause().name());
+            span.tag("quorate.slow.account", call.toString());
         }
 
         @Override

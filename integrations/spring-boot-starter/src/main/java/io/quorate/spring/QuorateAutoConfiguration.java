@@ -5,7 +5,9 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.metrics.ClientListener;
 import io.quorate.transport.inprocess.EmbeddedCluster;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.url.internal.ClientUrl;
+import io.quorate.url.internal.Parameter;
 import io.quorate.url.internal.Scheme;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -16,6 +18,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
@@ -50,6 +53,7 @@ public class QuorateAutoConfiguration {
             final QuorateProperties properties,
             final QuorateConnectionDetails details,
             final BundleFiles bundle,
+            final Environment environment,
             final ObjectProvider<TestCluster> testCluster,
             final ObjectProvider<Tracing> tracing,
             final ObjectProvider<ClientListener> listener,
@@ -59,6 +63,11 @@ public class QuorateAutoConfiguration {
         final boolean isEmbedded = cluster != null || url.scheme() == Scheme.EMBEDDED;
         final QuorateClientBuilder builder =
                 QuorateClient.builder((isEmbedded ? url : bundle.addTo(url, details.getSslBundle())).toString());
+        final String application = environment.getProperty("spring.application.name");
+        if (StringUtils.hasText(application) && !url.parameters().containsKey(Parameter.CLIENT_NAME)) {
+            // A long name must not keep the application from starting.
+            builder.name(application.substring(0, Math.min(application.length(), Introduction.MAX_NAME_CHARS)));
+        }
         tracing.ifAvailable(traces -> builder.listener(traces.listener()));
         listener.ifAvailable(builder::listener);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));

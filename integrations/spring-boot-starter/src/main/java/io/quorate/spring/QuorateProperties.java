@@ -57,6 +57,9 @@ import org.springframework.util.unit.DataSize;
  * @param maxPendingRepairs Most queued read repairs. Default: 1024.
  * @param repairsPerSecond Most read repairs per second. Default: 1000.
  * @param batchConcurrency Operations of one batch that run at a time. Default: 128.
+ * @param clientName Name under which quorate top shows this client. Default: spring.application.name, or else the process and host.
+ * @param slowCallThreshold Time from which a call is slow, and tells where its time went. Default: 100ms.
+ * @param slowCallKeys Whether logs, spans and flight recordings show the key of a slow call. Default: false.
  * @param adaptiveWindow Whether the send window shrinks while the cluster is overloaded. Default: true.
  * @param eventLoopThreads Event loops of the transport. Default: half the processors, 1 to 4.
  * @param keepAliveTime How long a connection may be silent before a ping. Default: 20s.
@@ -111,6 +114,9 @@ record QuorateProperties(
         @Nullable Integer maxPendingRepairs,
         @Nullable Integer repairsPerSecond,
         @Nullable Integer batchConcurrency,
+        @Nullable String clientName,
+        @Nullable Duration slowCallThreshold,
+        @Nullable Boolean slowCallKeys,
         @Nullable Boolean adaptiveWindow,
         @Nullable Integer eventLoopThreads,
         @Nullable Duration keepAliveTime,

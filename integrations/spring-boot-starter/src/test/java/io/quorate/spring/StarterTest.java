@@ -18,11 +18,16 @@ import io.quorate.error.ValidationException;
 import io.quorate.internal.files.UserFile;
 import io.quorate.micrometer.QuorateMetrics;
 import io.quorate.quorum.Consistency;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.transport.ReplicaConnection;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.Transport;
 import io.quorate.transport.direct.DirectTransport;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.inprocess.EmbeddedNode;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.url.internal.Parameter;
 import java.io.IOException;
 import java.net.URL;
@@ -35,6 +40,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.regex.Pattern;
@@ -76,6 +83,48 @@ class StarterTest {
                 });
 
         assertThrows(ClientClosedException.class, () -> used.get(0).get("name"));
+    }
+
+    @Test
+    void shouldTellNodesTheApplicationsNameWhenTheClientHasNoOther() {
+        final ApplicationContextRunner named = embedded.withPropertyValues("spring.application.name=orders");
+
+        assertEquals("orders", nameToldBy(named));
+        assertEquals("own", nameToldBy(named.withPropertyValues("quorate.client-name=own")));
+        assertEquals("url", nameToldBy(named.withPropertyValues("quorate.url=quorate+embedded://?client-name=url")));
+        assertEquals(
+                "x".repeat(200), nameToldBy(embedded.withPropertyValues("spring.application.name=" + "x".repeat(300))));
+        assertTrue(nameToldBy(embedded).startsWith(ProcessHandle.current().pid() + "@"));
+    }
+
+    private static String nameToldBy(final ApplicationContextRunner application) {
+        final CompletableFuture<String> name = new CompletableFuture<>();
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(1)) {
+            final Transport inner = cluster.transport();
+            final Transport spy = new Transport() {
+                @Override
+                public ReplicaConnection open(final NodeDescriptor node, final ReplicaListener listener) {
+                    name.complete(Introduction.of(listener).name());
+                    return inner.open(node, listener);
+                }
+
+                @Override
+                public boolean onTransportThread() {
+                    return inner.onTransportThread();
+                }
+
+                @Override
+                public void close() {
+                    inner.close();
+                }
+            };
+            application
+                    .withBean(
+                            QuorateClientCustomizer.class,
+                            () -> builder -> builder.transport(spy).seeds(cluster.addresses()))
+                    .run(context -> name.get(10, TimeUnit.SECONDS));
+        }
+        return name.join();
     }
 
     @Test

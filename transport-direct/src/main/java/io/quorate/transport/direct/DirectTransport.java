@@ -13,6 +13,7 @@ import io.quorate.transport.direct.internal.loop.Endpoint;
 import io.quorate.transport.direct.internal.loop.EventLoop;
 import io.quorate.transport.direct.internal.loop.NodeConnections;
 import io.quorate.transport.internal.Backlog;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.LentLoop;
 import io.quorate.transport.internal.SilenceWatch;
 import io.quorate.transport.internal.fields.PageTerms;
@@ -93,7 +94,8 @@ public final class DirectTransport implements Transport {
     @Override
     public ReplicaConnection open(final NodeDescriptor node, final ReplicaListener listener) {
         final EventLoop loop = loops.get(Math.floorMod(opened.getAndIncrement(), loops.size()));
-        final Endpoint endpoint = new Endpoint(node, dialer, options, alarm, backlog.newShare());
+        final Endpoint endpoint =
+                new Endpoint(node, Introduction.of(listener), dialer, options, alarm, backlog.newShare());
         return loops.size() == 1
                 ? DirectConnection.open(endpoint, listener, loop)
                 : new NodeConnections(

@@ -6,6 +6,7 @@ import io.quorate.internal.files.Identity;
 import io.quorate.internal.files.Pem;
 import io.quorate.internal.tls.TlsFiles;
 import io.quorate.testkit.server.internal.TestCertificate;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.frame.RequestFrameWriter;
 import io.quorate.transport.internal.packet.Hello;
@@ -56,7 +57,7 @@ final class EagerTlsClient {
             socket.getOutputStream().write(Preface.TLS.bytes());
             assertEquals(Preface.TLS, Preface.of(socket.getInputStream().readNBytes(Preface.BYTES)));
             final SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(socket, "127.0.0.1", port, false);
-            tls.getOutputStream().write(new Hello(0, 1 << 20, "", 10).packet());
+            tls.getOutputStream().write(new Hello(0, 1 << 20, "", 10, Introduction.NONE).packet());
             tls.getOutputStream().write(Arrays.copyOf(frame.array(), end));
             final int bytes = new Welcome(0, 0, 0).packet().length + 1;
             return tls.getInputStream().readNBytes(bytes).length == bytes;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplyFields;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
 import io.quorate.transport.internal.frame.ReplyFrameWriter;
@@ -73,7 +74,7 @@ final class RawPeer implements AutoCloseable {
         final RawPeer client = connect(node);
         client.write(Preface.PLAIN.bytes());
         assertEquals(Preface.PLAIN, client.readPreface());
-        client.write(new Hello(0, 4 << 20, "", 10).packet());
+        client.write(new Hello(0, 4 << 20, "", 10, Introduction.NONE).packet());
         client.await(Packets.WELCOME);
         return client;
     }

@@ -15,6 +15,7 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
 import io.quorate.transport.internal.packet.Goodbye;
@@ -254,7 +255,7 @@ class RealNodeTest {
                 RawPeer client = RawPeer.connect(node)) {
             client.write(Preface.PLAIN.bytes());
             client.readPreface();
-            client.write(new Hello(1, MIB, "", 10).packet());
+            client.write(new Hello(1, MIB, "", 10, Introduction.NONE).packet());
 
             assertTrue(Goodbye.of(client.await(Packets.GOODBYE)).reason().endsWith("(0x1): upgrade the node"));
             assertFalse(client.next());

@@ -26,6 +26,7 @@ import io.quorate.transport.direct.internal.loop.Endpoint;
 import io.quorate.transport.direct.internal.loop.EventLoop;
 import io.quorate.transport.direct.internal.loop.NodeConnections;
 import io.quorate.transport.internal.Backlog;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.LentLoop;
 import io.quorate.transport.internal.SilenceWatch;
 import java.io.IOException;
@@ -96,8 +97,10 @@ class SeveralLoopsTest {
             final CompletableFuture<DirectConnection> secondary = new CompletableFuture<>();
             final SilenceWatch.Alarm alarm = new SilenceWatch.Alarm();
             final Backlog.Share share = new Backlog(1 << 20, System::nanoTime).newShare();
-            final Endpoint right = new Endpoint(NodeDescriptor.of(member.address()), dialer, options, alarm, share);
-            final Endpoint wrong = new Endpoint(NodeDescriptor.of(stranger.address()), dialer, options, alarm, share);
+            final Endpoint right =
+                    new Endpoint(NodeDescriptor.of(member.address()), Introduction.NONE, dialer, options, alarm, share);
+            final Endpoint wrong = new Endpoint(
+                    NodeDescriptor.of(stranger.address()), Introduction.NONE, dialer, options, alarm, share);
             final ReplicaConnection connection =
                     new NodeConnections(right.node(), loops, loops.get(0), listener, (loop, told) -> {
                         if (loop == loops.get(0)) {

@@ -2,12 +2,15 @@ package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.GuardedTrace;
+import io.quorate.engine.internal.observe.SlowBatch;
+import io.quorate.engine.internal.observe.SlowCalls;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
+import io.quorate.metrics.SlowCall;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
 import java.util.function.BiConsumer;
@@ -43,8 +46,9 @@ final class Answers {
     }
 
     void succeed(final AtomicCall call, final Verdict verdict) {
-        end(call, verdict.fault() instanceof QuorateException error ? error : null);
+        final SlowCall slow = end(call, verdict.fault() instanceof QuorateException error ? error : null);
         answer(call, AtomicCall.Handler::onVerdict, verdict);
+        log(call, slow);
     }
 
     void failUnsent(final AtomicCall call) {
@@ -58,8 +62,9 @@ final class Answers {
         if (error.outcome() == Outcome.INDETERMINATE) {
             ballots.becomeAnotherWriter();
         }
-        end(call, error);
+        final SlowCall slow = end(call, error);
         answer(call, AtomicCall.Handler::onError, error);
+        log(call, slow);
     }
 
     private <T> void answer(final AtomicCall call, final BiConsumer<AtomicCall.Handler, T> method, final T end) {
@@ -83,20 +88,64 @@ final class Answers {
         }
     }
 
-    private void end(final AtomicCall call, final @Nullable QuorateException error) {
+    /** Returns the account of a slow call that is no key of a batch, or else null. */
+    private @Nullable SlowCall end(final AtomicCall call, final @Nullable QuorateException error) {
+        final KeyDriver driver = call.driver;
         call.driver = null;
         accounting.dropCopies(call.kind.code(), call.key, 0, call.key.length);
         gate.leave(call.bytes);
         final long tookNs = env.nowNs() - call.beginNs;
-        accounting.countEnd(call.kind.code(), error, tookNs);
+        final SlowCall account = explain(call, driver, error != null, tookNs);
+        final SlowCall slow = account != null && accounting.slowCalls().isSlow(account) ? account : null;
+        accounting.countEnd(call.kind.code(), error, tookNs, account);
+        final boolean isOwn = WaitingCaller.slowBatchOf(call.handler.caller()) == null;
         if (!listener.isSilent()) {
             mailbox.tell(call.origin, Mailbox.TaskKind.EVENT, () -> {
                 final GuardedTrace trace = call.trace;
+                if (slow != null && trace != null) {
+                    trace.onSlow(slow);
+                }
+                if (slow != null && isOwn) {
+                    listener.onSlowCall(slow);
+                }
                 if (trace != null) {
                     trace.onEnd(error);
                 }
                 accounting.tellEnd(call.kind.code(), error, tookNs);
             });
+        }
+        return isOwn ? slow : null;
+    }
+
+    /** Returns the call's account, if anybody wants that. Without a driver, it has ended while it waited for the window. */
+    private @Nullable SlowCall explain(
+            final AtomicCall call, final @Nullable KeyDriver driver, final boolean hasFailed, final long tookNs) {
+        final SlowCalls slow = accounting.slowCalls();
+        final long latencyNs = call.waitedNs() + tookNs;
+        if (!slow.isNotable(latencyNs)) {
+            return null;
+        }
+        try {
+            final SlowBatch batch = WaitingCaller.slowBatchOf(call.handler.caller());
+            if (!slow.wants(latencyNs, batch, call.trace != null)) {
+                return null;
+            }
+            if (driver != null) {
+                driver.times.onEnd(call, call.beginNs + tookNs);
+            }
+            call.account().bookWindow(call.beginNs + tookNs);
+            return slow.accountOf(call.kind, call.name(), call.key, latencyNs, hasFailed, call.account(), batch);
+        } catch (final OutOfMemoryError e) {
+            // The caller must still get its answer.
+            return null;
+        }
+    }
+
+    private void log(final AtomicCall call, final @Nullable SlowCall slow) {
+        if (slow != null) {
+            mailbox.tell(call.origin, Mailbox.TaskKind.EVENT, () -> accounting
+                    .slowCalls()
+                    .log(slow));
         }
     }
 }

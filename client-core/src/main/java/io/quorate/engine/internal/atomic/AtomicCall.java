@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.observe.GuardedTrace;
+import io.quorate.engine.internal.observe.TimeAccount;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.error.QuorateException;
@@ -72,6 +73,9 @@ public final class AtomicCall extends Proposal implements Runnable {
     @Nullable
     KeyDriver driver;
 
+    /** Null while it is young. Confined to the {@link Mailbox}. */
+    private @Nullable TimeAccount account;
+
     AtomicCall(
             final OperationKind kind,
             final byte[] key,
@@ -94,6 +98,27 @@ public final class AtomicCall extends Proposal implements Runnable {
     @Override
     public void run() {
         drivers.begin(this);
+    }
+
+    /** The time that its caller had waited for capacity before it began. */
+    long waitedNs() {
+        return WaitingCaller.waitedNsOf(handler.caller());
+    }
+
+    TimeAccount account() {
+        if (account == null) {
+            account = new TimeAccount(beginNs - waitedNs());
+            account.bookWindow(beginNs);
+        }
+        return account;
+    }
+
+    /** What users call it. */
+    String name() {
+        if (handler.lease() != null) {
+            return "step of a lease";
+        }
+        return handler.share() == SpaceShare.LIMITER ? "step of a rate limiter" : nameOfChange();
     }
 
     /** Whether its caller has given the value that it writes. */

@@ -94,6 +94,7 @@ public final class AtomicEngine {
                 mailbox -> new Answers(env, mailbox, gate, ballots, accounting, listener),
                 shards,
                 metrics,
+                accounting.slowCalls(),
                 fault -> listener.onFault("an atomic key", fault));
     }
 

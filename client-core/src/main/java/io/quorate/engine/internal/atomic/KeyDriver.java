@@ -6,6 +6,7 @@ import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
+import io.quorate.metrics.SlowCall.Part;
 import io.quorate.quorum.internal.atomic.Chain;
 import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.quorum.internal.atomic.KeyMachine;
@@ -17,6 +18,7 @@ import io.quorate.quorum.internal.atomic.StepAborted;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     private final KeyMachine machine;
     private final KeyDrivers drivers;
     final RoundPermit permit;
+    final KeyTimes times;
     private byte[] key = {};
 
     /** Null unless it runs the get of a local copy. */
@@ -67,11 +70,17 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         private final boolean isRepeat;
         private final @Nullable ReadObserver ofGet = observer;
         private @Nullable PhaseResult result;
+        private List<Part> parts = List.of();
 
         OpenPhase(final Phase phase, final long deadlineNs, final boolean isRepeat) {
             this.phase = phase;
             this.deadlineNs = deadlineNs;
             this.isRepeat = isRepeat;
+        }
+
+        @Override
+        public void onSlow(final List<Part> told) {
+            parts = told;
         }
 
         @Override
@@ -97,6 +106,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         this.machine = machine;
         this.drivers = drivers;
         this.permit = new RoundPermit(drivers.windows.small);
+        this.times = new KeyTimes(machine, drivers.slow);
     }
 
     void serve(final byte[] newKey) {
@@ -214,6 +224,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         endPhase();
 
         drivers.metrics.increment(Counter.ATOMIC_PHASES);
+        times.onPhaseStart(nowNs());
         setOpenPhase(next);
         isStarting = true;
         // Read before an eviction can happen, after which the driver may serve another key.
@@ -238,6 +249,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     }
 
     private void onResult(final PhaseResult result, final OpenPhase ended) {
+        times.onPhaseEnd(result, ended.parts, roundTripNs(), nowNs());
         long acceptNs = 0;
         if (result instanceof PhaseResult.Answered answered) {
             acceptNs = permit.acceptNsAfter(answered);
@@ -291,6 +303,9 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
             endTimer();
             timer = drivers.mailbox.schedule(atNs, () -> {
                 timer = null;
+                if (!awaitsFunction()) {
+                    times.onPause();
+                }
                 drivers.due(this);
             });
         }

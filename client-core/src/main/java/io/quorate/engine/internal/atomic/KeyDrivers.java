@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.atomic;
 
+import io.quorate.engine.internal.observe.SlowCalls;
 import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.WaitingCaller;
@@ -40,6 +41,7 @@ final class KeyDrivers {
     final Answers answers;
     final RoundWindows windows;
     final ClientMetrics metrics;
+    final SlowCalls slow;
     final LeaseWaiters waiters = new LeaseWaiters();
     final PresentKeys present = new PresentKeys();
 
@@ -69,12 +71,14 @@ final class KeyDrivers {
             final Function<Mailbox, Answers> newAnswers,
             final Shards shards,
             final ClientMetrics metrics,
+            final SlowCalls slow,
             final Consumer<Throwable> onFault) {
         this.env = env;
         this.phases = phases;
         this.ballots = ballots;
         this.shards = shards;
         this.metrics = metrics;
+        this.slow = slow;
         this.mailbox = new Mailbox(env, this::proceed, onFault);
         this.answers = newAnswers.apply(mailbox);
         this.windows = new RoundWindows(settings, phases, env, mailbox, answers);
@@ -150,6 +154,9 @@ final class KeyDrivers {
         if (progress != null) {
             progress.noteBegun();
         }
+        if (slow.isNotable(env.nowNs() - call.beginNs)) {
+            call.account().bookWindow(env.nowNs());
+        }
         start(call);
         return true;
     }
@@ -165,6 +172,7 @@ final class KeyDrivers {
     private void assign(final AtomicCall call, final KeyDriver driver) {
         if (!busy.contains(driver)) {
             busy.add(driver);
+            driver.times.onFirstCall(call.beginNs);
         }
         driver.machine().add(call);
         driver.permit.onCall(windows.of(call.size), call.timeoutNs());

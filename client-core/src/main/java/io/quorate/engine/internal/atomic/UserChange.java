@@ -56,6 +56,11 @@ final class UserChange implements Change {
     }
 
     @Override
+    public String name() {
+        return function.name();
+    }
+
+    @Override
     public @Nullable Edit editOf(final @Nullable Entry present) {
         if (last == null || !last.isFor(present)) {
             evaluate(present);
@@ -66,18 +71,19 @@ final class UserChange implements Change {
 
     private void evaluate(final @Nullable Entry present) {
         final Mailbox mailbox = drivers.mailbox;
-        Objects.requireNonNull(call.driver).lastFunction = this;
+        final KeyDriver driver = Objects.requireNonNull(call.driver);
+        driver.lastFunction = this;
         isRunning = true;
         if (!mailbox.mayRunUserCode(call.origin)) {
             mailbox.tell(call.origin, Mailbox.TaskKind.UPDATE_FUNCTION, () -> {
-                apply(present);
+                apply(present, driver.times);
                 resumeDriver();
             });
             throw new StepAborted();
         }
         final long userCode = mailbox.beginUserCode();
         try {
-            apply(present);
+            apply(present, driver.times);
         } finally {
             endOrResume(userCode);
         }
@@ -97,12 +103,20 @@ final class UserChange implements Change {
         }
     }
 
-    private void apply(final @Nullable Entry present) {
+    private void apply(final @Nullable Entry present, final KeyTimes times) {
+        final long startNs = drivers.env.nowNs();
+        // Once its call has ended, the driver may serve another key.
+        if (call.driver != null) {
+            times.onFunctionStart();
+        }
         try {
             last = new Result(present, function.editOf(present), null);
         } catch (final Throwable fault) {
             last = new Result(present, null, fault);
         } finally {
+            if (call.driver != null) {
+                times.onFunctionEnd(drivers.env.nowNs() - startNs);
+            }
             isRunning = false;
         }
     }

@@ -20,6 +20,7 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.Transport;
 import io.quorate.transport.internal.FrameListener;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.ReplyRun;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,7 @@ public final class Node {
     private static final long HEAD_START_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final EngineConfig.Timing timing;
+    private final Introduction client;
     private final Env env;
     private final Transport transport;
     private final ClientMetrics metrics;
@@ -133,6 +135,7 @@ public final class Node {
             final ClientPressure pressure) {
         this.descriptor = descriptor;
         this.timing = config.timing();
+        this.client = config.reports().client();
         this.env = env;
         this.nextLossReportNs = env.nowNs();
         this.transport = transport;
@@ -768,11 +771,16 @@ public final class Node {
     }
 
     /** The connection to one address of the node, and its listener. Once it is replaced, its sends still end, but its state means nothing. */
-    private final class Route implements ReplicaListener, FrameListener, ReplyRun.Source {
+    private final class Route implements ReplicaListener, FrameListener, ReplyRun.Source, Introduction.Source {
         private final ReplicaConnection connection;
 
         Route(final NodeDescriptor to) {
             this.connection = transport.open(to, this);
+        }
+
+        @Override
+        public Introduction introduction() {
+            return client;
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
+import io.quorate.metrics.SlowCall;
 import io.quorate.metrics.TracingListener;
 import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.metrics.internal.FlightEvents;
@@ -159,6 +160,15 @@ public final class GuardedListener implements ReplyListener {
             delegate.onFailure(operation, latencyNs, error);
         } catch (final Throwable fault) {
             note("onFailure", fault);
+        }
+    }
+
+    @Override
+    public void onSlowCall(final SlowCall call) {
+        try {
+            delegate.onSlowCall(call);
+        } catch (final Throwable fault) {
+            note("onSlowCall", fault);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.observe;
 
 import io.quorate.error.QuorateException;
+import io.quorate.metrics.SlowCall;
 import io.quorate.metrics.TracingListener.OperationTrace;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,15 @@ public final class GuardedTrace implements OperationTrace {
     public void onNoReply(final String node, final byte request, final long latencyNs, final int code) {
         try {
             delegate.onNoReply(node, request, latencyNs, code);
+        } catch (final Throwable fault) {
+            onFault.accept(fault);
+        }
+    }
+
+    @Override
+    public void onSlow(final SlowCall call) {
+        try {
+            delegate.onSlow(call);
         } catch (final Throwable fault) {
             onFault.accept(fault);
         }

@@ -2,6 +2,7 @@ package io.quorate.engine.internal.observe;
 
 import io.quorate.engine.OperationView;
 import io.quorate.metrics.OperationKind;
+import io.quorate.metrics.SlowCall;
 import io.quorate.quorum.internal.Decision;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +96,17 @@ public final class ReplyTrace {
     /** Records that the operation stops waiting for its outstanding sends. */
     public void disowned() {
         complete = false;
+    }
+
+    public boolean isFollowed() {
+        return follower != null;
+    }
+
+    /** Comes before {@link #decided}. */
+    public void slow(final SlowCall account) {
+        if (follower != null && !isDecided) {
+            follower.onSlow(account);
+        }
     }
 
     /** Records the decision. The last reply so far decided a successful operation. */

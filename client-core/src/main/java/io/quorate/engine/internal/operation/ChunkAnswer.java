@@ -5,6 +5,7 @@ import io.quorate.engine.internal.Chunk;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.error.QuorateException;
+import io.quorate.metrics.SlowCall;
 import io.quorate.quorum.internal.Agreement;
 import io.quorate.quorum.internal.Decision;
 import io.quorate.version.Version;
@@ -48,6 +49,10 @@ final class ChunkAnswer {
 
     private byte[] stages = {};
     private long[] latenciesNs = {};
+
+    /** Null unless a key was slow. */
+    private @Nullable SlowCall @Nullable [] accounts;
+
     private int undecidedCount;
     private int owedBytes;
 
@@ -89,6 +94,7 @@ final class ChunkAnswer {
         owedBytes = keys.bytes();
         isSent = false;
         isCounted = false;
+        accounts = null;
         outsideErrors = null;
         chunk = newChunk;
     }
@@ -123,6 +129,13 @@ final class ChunkAnswer {
     void agreed(final int key, final long latencyNs) {
         latenciesNs[key] = latencyNs;
         settle(key, AGREED);
+    }
+
+    void explain(final int key, final SlowCall account) {
+        if (accounts == null) {
+            accounts = new SlowCall[keys.count()];
+        }
+        accounts[key] = account;
     }
 
     void drop(final int key) {
@@ -188,7 +201,10 @@ final class ChunkAnswer {
             final OperationView result = resultOf(key);
             if (result != null) {
                 accounting.decided(
-                        keys.operation(), result, isAgreed(key) ? latenciesNs[key] : nowNs - keys.calledNs());
+                        keys.operation(),
+                        result,
+                        isAgreed(key) ? latenciesNs[key] : nowNs - keys.calledNs(),
+                        accounts == null ? null : accounts[key]);
             }
         }
     }
@@ -295,7 +311,7 @@ final class ChunkAnswer {
                 answered.onDecided(
                         key, error == null ? new AgreedView(keys, agreement).of(key) : new RefusedView(error));
                 if (!isCounted) {
-                    accounting.countEnd(operation, error, latencyNs);
+                    accounting.countEnd(operation, error, latencyNs, null);
                     events.add(() -> accounting.tellEnd(operation, error, latencyNs));
                 }
             }

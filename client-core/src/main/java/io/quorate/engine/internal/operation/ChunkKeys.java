@@ -8,6 +8,7 @@ import io.quorate.quorum.internal.ValueBuffer;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.internal.HybridLogicalClock;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +110,11 @@ final class ChunkKeys {
             request.wantPrevious(wantsPrevious);
             state.write().version(timestamp(key), writerId(key));
         }
+    }
+
+    byte[] copyOfKey(final int key) {
+        final int offset = ints[key * INTS + OFFSET];
+        return Arrays.copyOfRange(buffer.array(), offset, offset + ints[key * INTS + KEY_LENGTH]);
     }
 
     void copyKeyTo(final int key, final OutgoingRequest request) {

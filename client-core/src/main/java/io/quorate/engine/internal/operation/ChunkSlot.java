@@ -6,6 +6,9 @@ import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.ReplyTrace;
+import io.quorate.engine.internal.observe.SlowBatch;
+import io.quorate.engine.internal.observe.SlowCalls;
+import io.quorate.engine.internal.observe.TimeAccount;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindows;
@@ -15,6 +18,8 @@ import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.engine.internal.window.Progress;
 import io.quorate.metrics.Counter;
+import io.quorate.metrics.OperationKind;
+import io.quorate.metrics.SlowCall;
 import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.quorum.internal.Agreement;
 import io.quorate.quorum.internal.Decision;
@@ -82,6 +87,7 @@ public final class ChunkSlot extends SendingSlot {
     private final ChunkVersions versions = new ChunkVersions();
     private final Agreement agreement = new Agreement(rules);
     private final ChunkAnswer answer;
+    private final PhaseTimes times = new PhaseTimes();
 
     /** For each key, the id of its successor. */
     private long[] successors = {};
@@ -99,7 +105,12 @@ public final class ChunkSlot extends SendingSlot {
     private @Nullable Progress progress;
 
     /** When keys without agreement are handed over. */
+    private @Nullable SlowBatch batch;
+
     private long handOverAtNs;
+
+    /** The index of the node whose answer has last completed the version of a key, or -1. */
+    private int versionNode;
 
     /** {@code number} counts the slots of chunks, from 0. */
     public ChunkSlot(
@@ -153,6 +164,9 @@ public final class ChunkSlot extends SendingSlot {
         isDisowned = false;
         handOverAtNs = keys.calledNs();
         progress = WaitingCaller.progressOf(chunk);
+        batch = WaitingCaller.slowBatchOf(chunk);
+        times.clear();
+        versionNode = -1;
         if (isTraced) {
             beginTraces(chunk);
         }
@@ -191,6 +205,7 @@ public final class ChunkSlot extends SendingSlot {
             } else if (permit.tryTake(weight)) {
                 sendAll();
             } else {
+                times.onQueued();
                 permit.enqueue(weight, keys.deadlineNs(), timeoutNs, progress, nowNs);
                 awaitWindow();
             }
@@ -229,6 +244,7 @@ public final class ChunkSlot extends SendingSlot {
         final long nowNs = keys.calledNs() + elapsedNs();
         keys.prepare(setup, rules, request, keys.ring().replicaCount(), true);
         sends.begin(keys.topology(), nowNs);
+        times.onSent(nowNs);
         permit.onSent(weight, keys.deadlineNs() - keys.calledNs(), nowNs);
         if (readsFirst) {
             versions.begin(weight, setup.versionQuorum(keys.ring()), nowNs);
@@ -276,6 +292,8 @@ public final class ChunkSlot extends SendingSlot {
         sends.begin(keys.topology(), nowNs);
         if (!answer.isComplete()) {
             permit.onVersionsRead(nowNs);
+            times.endVersionsOfChunk(
+                    versionNode < 0 ? null : keys.topology().node(versionNode).name(), nowNs);
         }
         for (int key = 0; key < weight; key++) {
             if (answer.isUndecided(key)) {
@@ -415,6 +433,7 @@ public final class ChunkSlot extends SendingSlot {
         final boolean completes = versions.isReading() && answer.isUndecided(key) && versions.add(key, replica, reply);
         try {
             if (completes) {
+                versionNode = keys.nodeIndex(key, replica);
                 limitStragglers();
             }
             record(place, replica, keys.node(key, replica), false, reply);
@@ -457,12 +476,53 @@ public final class ChunkSlot extends SendingSlot {
                 record(key, replica, keys.node(key, replica), isLate, reply);
             }
             if (decides) {
+                tryExplain(key, replica);
                 recordDecision(key);
             }
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
         }
         return isCounted;
+    }
+
+    private void tryExplain(final int key, final int decider) {
+        try {
+            explain(key, decider);
+        } catch (final OutOfMemoryError e) {
+            // The decision must still be recorded.
+            listener.onFault(EVENT, e);
+        }
+    }
+
+    /** Makes the account of a key that a replica has just decided, if it was slow. */
+    private void explain(final int key, final int decider) {
+        final SlowCalls slow = accounting.slowCalls();
+        final long latencyNs = elapsedNs();
+        if (!slow.isNotable(latencyNs) || !slow.wants(latencyNs, batch, isTraced && traces[key].isFollowed())) {
+            return;
+        }
+        final long nowNs = keys.calledNs() + latencyNs;
+        final TimeAccount booked = new TimeAccount(keys.calledNs());
+        times.endLast(
+                keys.areGets() ? ReplicaRequest.READ : ReplicaRequest.STORE,
+                decider,
+                sends.open(key) & ~(1 << decider),
+                nowNs,
+                0,
+                nowNs);
+        times.bookTo(booked, replica -> keys.node(key, replica).name());
+        final SlowCall account = slow.accountOf(
+                OperationKind.of(keys.operation()),
+                OperationCodes.nameOf(keys.operation()),
+                keys.copyOfKey(key),
+                latencyNs,
+                false,
+                booked,
+                batch);
+        answer.explain(key, account);
+        if (isTraced && slow.isSlow(account)) {
+            traces[key].slow(account);
+        }
     }
 
     private void recordDecision(final int key) {
@@ -672,6 +732,7 @@ public final class ChunkSlot extends SendingSlot {
 
     private void adopt(final int key, final OperationSlot slot) {
         slot.observeBy(observers.isEmpty() ? null : observers.get(key));
+        slot.continueTimes(times);
         successors[key] = shard.adopt(slot);
         if (isTraced) {
             slot.continueTrace(traces[key]);
@@ -881,6 +942,7 @@ public final class ChunkSlot extends SendingSlot {
     void clear() {
         answer.take();
         observers.clear();
+        batch = null;
         keys.release(keptBytes);
         agreement.release(keptBytes);
     }

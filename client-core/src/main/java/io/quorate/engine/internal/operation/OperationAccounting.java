@@ -8,6 +8,7 @@ import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.ReplyMedian;
+import io.quorate.engine.internal.observe.SlowCalls;
 import io.quorate.engine.internal.slot.Traffic;
 import io.quorate.engine.internal.window.Overload;
 import io.quorate.error.ClockSkewException;
@@ -21,6 +22,7 @@ import io.quorate.error.UnsupportedException;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
+import io.quorate.metrics.SlowCall;
 import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.metrics.internal.FlightEvents;
 import io.quorate.quorum.internal.OperationState;
@@ -50,6 +52,7 @@ public final class OperationAccounting {
     private final CurrentTopology topology;
     private final Copies copies;
     private final Overload overload;
+    private final SlowCalls slow;
     private final ReplyMedian median;
 
     public OperationAccounting(
@@ -60,7 +63,9 @@ public final class OperationAccounting {
             final GuardedListener listener,
             final CurrentTopology topology,
             final Copies copies,
-            final Overload overload) {
+            final Overload overload,
+            final SlowCalls slow) {
+        this.slow = slow;
         this.overload = overload;
         this.env = env;
         this.stamps = stamps;
@@ -69,6 +74,10 @@ public final class OperationAccounting {
         this.topology = topology;
         this.copies = copies;
         this.median = new ReplyMedian(INITIAL_MEDIAN_NS, MIN_MEDIAN_NS, attemptTimeoutNs);
+    }
+
+    public SlowCalls slowCalls() {
+        return slow;
     }
 
     /** The median reply time. */
@@ -239,7 +248,8 @@ public final class OperationAccounting {
         }
     }
 
-    void decided(final byte operation, final OperationView view, final long latencyNs) {
+    void decided(
+            final byte operation, final OperationView view, final long latencyNs, final @Nullable SlowCall account) {
         final QuorateException error = view.error();
         if (error instanceof ClockSkewException) {
             stamps.refused();
@@ -248,35 +258,37 @@ public final class OperationAccounting {
             return;
         }
         if (error == null) {
-            countSuccess(operation, view, latencyNs);
-        } else {
-            countEnd(operation, error, latencyNs);
+            countSuccess(operation, view);
         }
+        countEnd(operation, error, latencyNs, account);
         tellEnd(operation, error, latencyNs);
     }
 
-    private void countSuccess(final byte operation, final OperationView view, final long latencyNs) {
+    private void countSuccess(final byte operation, final OperationView view) {
         if (operation == OperationCodes.GET && !view.confirmed()) {
             metrics.increment(Counter.UNCONFIRMED_GETS);
         } else if (operation != OperationCodes.GET && view.superseded()) {
             metrics.increment(Counter.SUPERSEDED_WRITES);
         }
-        countEnd(operation, null, latencyNs);
     }
 
     /** Records the end of a call that was answered without its owner. The listener runs on the executor. */
     void failedFromOutside(
             final byte operation, final QuorateException error, final long latencyNs, final Executor executor) {
-        countEnd(operation, error, latencyNs);
+        countEnd(operation, error, latencyNs, null);
         if (!listener.isSilent()) {
             executor.execute(() -> tellEnd(operation, error, latencyNs));
         }
     }
 
     /** Records the end of a caller's operation. Runs no user code. */
-    public void countEnd(final byte operation, final @Nullable QuorateException error, final long latencyNs) {
+    public void countEnd(
+            final byte operation,
+            final @Nullable QuorateException error,
+            final long latencyNs,
+            final @Nullable SlowCall account) {
         metrics.recordDecision(operation, error == null, latencyNs);
-        FlightEvents.operation(operation, latencyNs, error);
+        FlightEvents.operation(operation, latencyNs, error, account);
         if (error != null) {
             metrics.increment(failureCounter(error));
         }

@@ -9,6 +9,9 @@ import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.ReplyTrace;
+import io.quorate.engine.internal.observe.SlowBatch;
+import io.quorate.engine.internal.observe.SlowCalls;
+import io.quorate.engine.internal.observe.TimeAccount;
 import io.quorate.engine.internal.operation.Repairs.Repair;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.AdmissionGate;
@@ -21,6 +24,7 @@ import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
+import io.quorate.metrics.SlowCall;
 import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.quorum.internal.Decision;
 import io.quorate.quorum.internal.Effects;
@@ -85,6 +89,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private final Sends sends = new Sends();
     private final Replicas replicas = new Replicas();
     private final PendingWrite pending = new PendingWrite();
+    private final SlotTimes times = new SlotTimes(this, sends);
     private byte operation;
 
     private final DecisionView view = new DecisionView(this, request, state);
@@ -266,6 +271,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         accountedBytes = newAccountedBytes;
         isLingering = false;
         isStoreShed = false;
+        times.phases.clear();
     }
 
     /** Hands the operation to its shard, and returns its id. If this throws, {@link #giveUp} must follow. */
@@ -293,6 +299,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         try {
             readClock();
+            times.phases.onUnsent();
             final long timeoutNs = request.finalDeadlineNs() - beginNs;
             if (isStartedByOwner() && operation <= OperationCodes.DELETE) {
                 final long deadlineNs = extended(request.finalDeadlineNs(), elapsedNs());
@@ -306,6 +313,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             } else if (mayBegin(timeoutNs)) {
                 begin();
             } else {
+                times.phases.onQueued();
                 permit.enqueue(
                         1, request.finalDeadlineNs(), timeoutNs, WaitingCaller.progressOf(attachment), state.nowNs());
                 // Under overload, very many waiters share their ticks.
@@ -344,6 +352,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             state.abandon(Decision.CANCELLED, this);
             return;
         }
+        times.phases.onSent(state.nowNs());
         queuedNs = elapsedNs();
         permit.onSent(1, request.finalDeadlineNs() - beginNs, state.nowNs());
         if (permit.pressure().isControlled() && outlook().givesUpPermit(permit.pressure())) {
@@ -408,6 +417,10 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         Objects.requireNonNull(trace).continueFrom(ofChunk);
     }
 
+    void continueTimes(final PhaseTimes ofChunk) {
+        times.phases.continueFrom(ofChunk);
+    }
+
     /** In place of {@link #onStart}: begins the machine at the time of the chunk's sends, without sending. */
     void replayStart(final Shard owner, final long newKeyHash, final long sentNs, final Permit ofChunk) {
         shard = owner;
@@ -429,6 +442,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         sends.claim(correlationIdOf(replica));
         try {
             if (admitVote(replica, reply)) {
+                times.onReply(replica, 0);
                 state.reserve(replica, reply.valueLength());
                 machine.onReply(state, replica, 0, reply, this);
             }
@@ -457,6 +471,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     @Override
     public void send(final int replica, final int attempt, final byte kind, final long deadlineNs) {
         final long correlationId = Correlation.of(generation(), index, replica, attempt);
+        if (kind == ReplicaRequest.REPAIR && operation == OperationCodes.GET) {
+            times.endFirst(ReplicaRequest.READ, state.nowNs());
+        }
         sends.begin(correlationId, kind, state.nowNs());
         try {
             request.kind(kind);
@@ -592,6 +609,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             permit.reportVersionRead(state.nowNs());
         }
         permit.onVersionsRead(state.nowNs());
+        times.endFirst(ReplicaRequest.READ_VERSION, state.nowNs());
         return right.tryAllowWrite();
     }
 
@@ -790,6 +808,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             observer.onReply(node, sends.kind(send), reply);
         }
         accounting.observe(node, reply);
+        times.onReply(send, tookNs - replyNs);
         machine.onReply(state, replica, attempt, reply, this);
     }
 
@@ -890,6 +909,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             return;
         }
         metrics.increment(Counter.EPOCH_RESTARTS);
+        times.phases.onMoved(state.nowNs());
         sends.leave(replicas);
         failures.clear();
         state.restart(
@@ -972,6 +992,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         } else if (isCountedHere && !OperationCodes.isPhase(operation)) {
             shard.reserves().leave(accountedBytes);
         }
+        SlowCall account = null;
         try {
             if (answered != null && operation <= OperationCodes.DELETE) {
                 reportToWindow(decision);
@@ -983,11 +1004,12 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             } else if (decision != Decision.CANCELLED) {
                 leaveWindow();
             }
+            account = isCountedHere ? tryExplain(decision) : null;
             if (trace != null) {
                 trace.decided(decision, view);
             }
             if (isCountedHere) {
-                accounting.decided(operation, view, elapsedNs());
+                accounting.decided(operation, view, elapsedNs(), account);
             }
             if (state.isPlanned() && decision == Decision.OK && answered != null) {
                 reads.succeeded(keyHash, elapsedNs() - queuedNs);
@@ -998,6 +1020,67 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         if (answered != null && isCountedHere && (listener.isSilent() || right.tryTake(right.read()))) {
             answer(answered, view, attachment);
         }
+        if (account != null && isReported(account)) {
+            try {
+                accounting.slowCalls().log(account);
+            } catch (final Throwable fault) {
+                listener.onFault(EVENT, fault);
+            }
+        }
+    }
+
+    /** The key of a batch leaves that to its batch. */
+    private boolean isReported(final SlowCall account) {
+        return accounting.slowCalls().isSlow(account) && WaitingCaller.slowBatchOf(attachment) == null;
+    }
+
+    private @Nullable SlowCall tryExplain(final int decision) {
+        try {
+            return explain(decision);
+        } catch (final OutOfMemoryError e) {
+            // The call must still be counted.
+            return null;
+        }
+    }
+
+    /** Tells the span and the listener if the call was slow. Returns its account, if anybody wants that. */
+    private @Nullable SlowCall explain(final int decision) {
+        final SlowCalls slow = accounting.slowCalls();
+        final long waitedNs = WaitingCaller.waitedNsOf(attachment);
+        final long latencyNs = waitedNs + elapsedNs();
+        if (!slow.isNotable(latencyNs) || operation == OperationCodes.REPAIR) {
+            return null;
+        }
+        if (attachment instanceof PhaseStart.Listener phase) {
+            phase.onSlow(bookTimes(0, decision).parts());
+            return null;
+        }
+        final SlowBatch batch = WaitingCaller.slowBatchOf(attachment);
+        if (!slow.wants(latencyNs, batch, trace != null && trace.isFollowed())) {
+            return null;
+        }
+        final SlowCall account = slow.accountOf(
+                OperationKind.of(operation),
+                OperationCodes.nameOf(operation),
+                request.copyOfKey(),
+                latencyNs,
+                decision != Decision.OK,
+                bookTimes(waitedNs, decision),
+                batch);
+        if (slow.isSlow(account) && trace != null) {
+            trace.slow(account);
+        }
+        if (isReported(account)) {
+            listener.onSlowCall(account);
+        }
+        return account;
+    }
+
+    private TimeAccount bookTimes(final long waitedNs, final int decision) {
+        final TimeAccount account = new TimeAccount(beginNs - waitedNs);
+        account.bookWindow(beginNs);
+        times.bookTo(account, decision == Decision.OK, state.nowNs());
+        return account;
     }
 
     private AdaptiveLimit.@Nullable End endOfFailure() {

@@ -15,6 +15,7 @@ import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
+import io.quorate.metrics.SlowCall.Part;
 import io.quorate.quorum.internal.PhaseMachine;
 import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.quorum.internal.atomic.KeyEffects;
@@ -28,6 +29,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.fields.SpaceShare;
 import io.quorate.version.Version;
 import io.quorate.version.internal.HybridLogicalClock;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,9 @@ public final class PhaseStart {
     /** Hears of the end of a phase, once, on any thread. Must not block. */
     public interface Listener {
         void onEnd(PhaseResult result);
+
+        /** Comes before the end of a phase that took a notable time, on the same thread. */
+        default void onSlow(final List<Part> parts) {}
 
         default @Nullable ReadObserver observer() {
             return null;

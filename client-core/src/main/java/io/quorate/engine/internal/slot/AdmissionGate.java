@@ -237,6 +237,7 @@ public final class AdmissionGate {
         final AdmissionState admissionState = await(bytes, deadlineNs);
         try {
             final long leftNs = deadlineNs - env.nowNs();
+            caller.noteWait(timeoutNs - leftNs);
             caller.admissionState(
                     leftNs > 0 || admissionState == AdmissionState.GAVE_UP ? admissionState : AdmissionState.TOO_LATE);
             return begin.apply(Math.max(1, leftNs));

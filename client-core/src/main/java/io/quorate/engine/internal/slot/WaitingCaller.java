@@ -1,7 +1,9 @@
 package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.node.ReadObserver;
+import io.quorate.engine.internal.observe.SlowBatch;
 import io.quorate.engine.internal.window.Progress;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +32,33 @@ public class WaitingCaller {
 
     private AdmissionState admissionState = AdmissionState.FIRST;
 
+    /** An int, which fits into the padding of most callers. */
+    private int waitedMs;
+
     public final AdmissionState admissionState() {
         return admissionState;
     }
 
     public final void admissionState(final AdmissionState next) {
         admissionState = next;
+    }
+
+    /** Adds to the time that it has waited for capacity, before its operation began. */
+    public final void noteWait(final long ns) {
+        waitedMs += (int) TimeUnit.NANOSECONDS.toMillis(ns);
+    }
+
+    public static long waitedNsOf(final @Nullable Object attachment) {
+        return attachment instanceof WaitingCaller caller ? TimeUnit.MILLISECONDS.toNanos(caller.waitedMs) : 0;
+    }
+
+    /** Null unless it is a part of a batch. */
+    public @Nullable SlowBatch slowBatch() {
+        return null;
+    }
+
+    public static @Nullable SlowBatch slowBatchOf(final @Nullable Object attachment) {
+        return attachment instanceof WaitingCaller caller ? caller.slowBatch() : null;
     }
 
     /** Whether a thread waits for it. The key of a batch with a future has none, and is admitted like any future. */

@@ -43,6 +43,20 @@ public interface Change {
         return Kind.CONDITIONAL;
     }
 
+    /** What users call the operation. */
+    default String name() {
+        return switch (kind()) {
+            case GET -> "get";
+            case CONDITIONAL -> "replace";
+            case UPDATING -> "update";
+            case CREATING -> "put";
+            case REPEATABLE, BLIND -> "set";
+            case CLAIMING -> "putIfAbsent";
+            case SETTLING -> "fateOf";
+            case RELEASING -> "release";
+        };
+    }
+
     /** False while it lacks a fact that is on its way. Its round waits a moment for that, and then asks it anyway. */
     default boolean isReady() {
         return true;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Changes {
 
     public static final Change DELETE =
-            as(Change.Kind.UPDATING, present -> present == null ? null : Change.Edit.DELETE);
+            as(Change.Kind.UPDATING, (Deleting) present -> present == null ? null : Change.Edit.DELETE);
 
     public static final Change GET = as(Change.Kind.GET, present -> null);
 
@@ -31,6 +31,11 @@ public final class Changes {
         @Override
         public @Nullable Edit editOf(final @Nullable Entry present) {
             return change.editOf(present);
+        }
+
+        @Override
+        public String name() {
+            return kind == Kind.UPDATING ? change.name() : Change.super.name();
         }
     }
 
@@ -52,6 +57,28 @@ public final class Changes {
         @Override
         public Edit editOf(final @Nullable Entry present) {
             return edit;
+        }
+    }
+
+    private interface Deleting extends Change {
+        @Override
+        default String name() {
+            return "delete";
+        }
+    }
+
+    private interface Incrementing extends Creating {
+        @Override
+        default String name() {
+            return "increment";
+        }
+    }
+
+    /** A change that runs the function of an update. */
+    public interface Updating extends Change {
+        @Override
+        default String name() {
+            return "update";
         }
     }
 
@@ -78,7 +105,9 @@ public final class Changes {
 
     public static Change ifVersion(final Version expected, final Change change) {
         Objects.requireNonNull(expected, "expected is null, as the version of an absent value is: use putIfAbsent");
-        return present -> present != null && present.version().equals(expected) ? change.editOf(present) : null;
+        final Change guarded =
+                present -> present != null && present.version().equals(expected) ? change.editOf(present) : null;
+        return change == DELETE ? (Deleting) guarded::editOf : guarded;
     }
 
     public static Change ifValue(final byte[] expected, final Change change) {
@@ -95,7 +124,7 @@ public final class Changes {
             final UnaryOperator<byte @Nullable []> function,
             final Ttl ttl,
             final Function<byte[], @Nullable QuorateException> check) {
-        return present -> {
+        return (Updating) present -> {
             final byte[] value =
                     function.apply(present == null ? null : present.value().clone());
             if (value == null) {
@@ -110,7 +139,7 @@ public final class Changes {
     }
 
     public static Change increment(final long delta, final Ttl ttl) {
-        return (Creating) present -> {
+        return (Incrementing) present -> {
             final long before = present == null ? 0 : numberOf(present.value());
             final long after;
             try {

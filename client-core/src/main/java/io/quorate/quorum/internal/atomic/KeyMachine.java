@@ -1,6 +1,7 @@
 package io.quorate.quorum.internal.atomic;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A state machine that runs operations on one atomic key, one {@link Phase} at a time. It has no threads, clocks or
@@ -25,6 +26,10 @@ public interface KeyMachine {
 
     /** The operations that have not ended. */
     List<Proposal> waiting();
+
+    /** The operation that has waited longest, which leads to the others; null if it is idle. */
+    @Nullable
+    Proposal oldest();
 
     /** Whether no operation waits. A phase that is under way no longer matters then. */
     boolean isIdle();

@@ -28,6 +28,11 @@ public class Proposal extends Chain.Link<Proposal> {
         this.deadlineNs = beginNs + timeoutNs;
     }
 
+    /** What users call its change. */
+    protected final String nameOfChange() {
+        return change.name();
+    }
+
     public final long deadlineNs() {
         return deadlineNs;
     }

@@ -655,6 +655,11 @@ public final class Proposer implements KeyMachine {
     }
 
     @Override
+    public @Nullable Proposal oldest() {
+        return waiting.isEmpty() ? null : waiting.first();
+    }
+
+    @Override
     public boolean isIdle() {
         return waiting.isEmpty();
     }

@@ -155,6 +155,11 @@ public final class Reader implements KeyMachine {
     }
 
     @Override
+    public @Nullable Proposal oldest() {
+        return get;
+    }
+
+    @Override
     public boolean isIdle() {
         return get == null;
     }

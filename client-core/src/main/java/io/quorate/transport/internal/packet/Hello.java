@@ -1,5 +1,6 @@
 package io.quorate.transport.internal.packet;
 
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.frame.FrameFormatException;
 import java.nio.charset.StandardCharsets;
 
@@ -10,19 +11,25 @@ import java.nio.charset.StandardCharsets;
  * @param maxFrameBytes the largest frame that the client takes
  * @param token who the client is; empty if its certificate says so, or nobody asks
  * @param release the number of the client's release; 0 if it tells none, as 0.9.0
+ * @param client its name; none in 0.9.0
  */
-public record Hello(int needs, int maxFrameBytes, String token, int release) {
+public record Hello(int needs, int maxFrameBytes, String token, int release, Introduction client) {
+    private static final int NAME_AFTER_RELEASE = 2 * Integer.BYTES + Long.BYTES;
 
     private static final int FIXED_BYTES = 3 * Integer.BYTES;
 
     public byte[] packet() {
         final byte[] text = token.getBytes(StandardCharsets.US_ASCII);
-        return Packets.begin(Packets.HELLO, FIXED_BYTES + text.length + Integer.BYTES)
+        final byte[] name = client.name().getBytes(StandardCharsets.UTF_8);
+        return Packets.begin(Packets.HELLO, FIXED_BYTES + text.length + NAME_AFTER_RELEASE + name.length)
                 .putInt(needs)
                 .putInt(maxFrameBytes)
                 .putInt(text.length)
                 .put(text)
                 .putInt(release)
+                .putLong(client.instance())
+                .putInt(name.length)
+                .put(name)
                 .array();
     }
 
@@ -36,7 +43,14 @@ public record Hello(int needs, int maxFrameBytes, String token, int release) {
                 packet.intAt(0),
                 Math.max(Packets.MAX_BODY_BYTES, packet.intAt(Integer.BYTES)),
                 token,
-                packet.length() - releaseAt < Integer.BYTES ? 0 : packet.intAt(releaseAt));
+                packet.length() - releaseAt < Integer.BYTES ? 0 : packet.intAt(releaseAt),
+                packet.length() - releaseAt < NAME_AFTER_RELEASE ? Introduction.NONE : clientIn(packet, releaseAt));
+    }
+
+    private static Introduction clientIn(final PacketReader packet, final int releaseAt) {
+        final int nameAt = releaseAt + NAME_AFTER_RELEASE;
+        return new Introduction(
+                packet.textAt(nameAt, packet.intAt(nameAt - Integer.BYTES)), packet.longAt(releaseAt + Integer.BYTES));
     }
 
     /** Without the token, which is a secret. */

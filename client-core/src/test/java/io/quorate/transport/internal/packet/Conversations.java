@@ -3,6 +3,7 @@ package io.quorate.transport.internal.packet;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.ReplyFields;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.frame.ReplyFrameWriter;
 import io.quorate.transport.internal.frame.RequestFrameWriter;
@@ -25,7 +26,9 @@ final class Conversations {
         out.write(random.nextInt());
         for (int i = 0; i < PACKETS; i++) {
             switch (random.nextInt(6)) {
-                case 0 -> out.writeBytes(new Hello(0, random.nextInt(), "t".repeat(random.nextInt(40)), 10).packet());
+                case 0 ->
+                    out.writeBytes(new Hello(0, random.nextInt(), "t".repeat(random.nextInt(40)), 10, Introduction.NONE)
+                            .packet());
                 case 1 -> out.writeBytes(new Welcome(0, random.nextInt(), random.nextInt()).packet());
                 case 2 -> out.writeBytes(new Goodbye("bye".repeat(random.nextInt(9))).packet());
                 case 3 -> {

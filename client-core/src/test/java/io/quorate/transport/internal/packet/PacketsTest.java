@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.frame.FrameFormatException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -49,30 +50,34 @@ class PacketsTest {
         assertEquals("51554f524154450a", hex.formatHex(Preface.PLAIN.bytes()));
         assertEquals("51554f5241544553", hex.formatHex(Preface.TLS.bytes()));
         assertEquals(
-                "1200000100000000000040000200000061620a000000",
-                hex.formatHex(new Hello(0, 4 << 20, "ab", 10).packet()));
+                "1f00000100000000000040000200000061620a00000007000000000000000100000063",
+                hex.formatHex(new Hello(0, 4 << 20, "ab", 10, new Introduction("c", 7)).packet()));
         assertEquals("0c000002000000000000100000040000", hex.formatHex(new Welcome(0, 1 << 20, 1_024).packet()));
         assertEquals("020000036e6f", hex.formatHex(new Goodbye("no").packet()));
     }
 
     @Test
     void shouldSkipTheRestWhenAGreetingIsOfALaterRelease() {
-        final byte[] hello = new Hello(0, 1 << 20, "token", 10).packet();
+        final byte[] hello = new Hello(0, 1 << 20, "token", 10, new Introduction("Zoë", -1)).packet();
         final byte[] body = Arrays.copyOfRange(hello, Packets.HEADER_BYTES, hello.length + 9);
 
-        assertEquals(new Hello(0, 1 << 20, "token", 10), Hello.of(readerOf(Conversations.packet(Packets.HELLO, body))));
+        assertEquals(
+                new Hello(0, 1 << 20, "token", 10, new Introduction("Zoë", -1)),
+                Hello.of(readerOf(Conversations.packet(Packets.HELLO, body))));
     }
 
     @Test
     void shouldKnowNoReleaseWhenAGreetingEndsWithItsToken() {
         final byte[] ofLastRelease = HexFormat.of().parseHex("0e0000010000000000004000020000006162");
 
-        assertEquals(new Hello(0, 4 << 20, "ab", 0), Hello.of(readerOf(ofLastRelease)));
+        assertEquals(new Hello(0, 4 << 20, "ab", 0, Introduction.NONE), Hello.of(readerOf(ofLastRelease)));
     }
 
     @Test
     void shouldHideTheTokenWhenAGreetingIsPrinted() {
-        assertFalse(new Hello(0, 1 << 20, "secret", 10).toString().contains("secret"));
+        assertFalse(new Hello(0, 1 << 20, "secret", 10, Introduction.NONE)
+                .toString()
+                .contains("secret"));
     }
 
     @Test

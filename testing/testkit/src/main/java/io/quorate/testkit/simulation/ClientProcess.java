@@ -57,7 +57,8 @@ final class ClientProcess {
                 limits,
                 config.reads(),
                 config.start(),
-                config.writeOrder());
+                config.writeOrder(),
+                config.reports());
         return new ClientProcess(other, protocol, process, newParts);
     }
 

@@ -345,6 +345,7 @@ final class SimulatedCluster {
                 limits,
                 reads,
                 EngineConfig.Start.DEFAULT,
-                options.plantedBug() == PlantedBug.QUORUM_WITH_SKEW ? WriteOrder.CLOCK : null);
+                options.plantedBug() == PlantedBug.QUORUM_WITH_SKEW ? WriteOrder.CLOCK : null,
+                EngineConfig.Reports.DEFAULT);
     }
 }

@@ -9,6 +9,7 @@ import io.quorate.ring.internal.HostPort;
 import io.quorate.transport.DialTimeout;
 import io.quorate.transport.direct.DirectTls;
 import io.quorate.transport.direct.DirectTransportOptions;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.packet.Goodbye;
 import io.quorate.transport.internal.packet.Hello;
 import io.quorate.transport.internal.packet.PacketReader;
@@ -56,7 +57,8 @@ public final class Dialer implements AutoCloseable {
     }
 
     /** Ends by the deadline, apart from a slow lookup, or when the thread is interrupted. */
-    public DialledSocket dial(final NodeDescriptor node, final long deadlineNs) throws IOException {
+    public DialledSocket dial(final NodeDescriptor node, final Introduction client, final long deadlineNs)
+            throws IOException {
         final int changes = credentialChanges();
         final HostPort address = HostPort.parse(node.address());
         final long nowNs = System.nanoTime();
@@ -67,7 +69,7 @@ public final class Dialer implements AutoCloseable {
             exchangePrefaces(channel, wait);
             final PacketReader packets = new PacketReader();
             final Wire wire = secured(channel, node, packets, wait);
-            return new DialledSocket(channel, wire, packets, exchangeHello(wire, packets, wait), changes);
+            return new DialledSocket(channel, wire, packets, exchangeHello(client, wire, packets, wait), changes);
         } catch (final Throwable e) {
             channel.close();
             throw e;
@@ -128,12 +130,18 @@ public final class Dialer implements AutoCloseable {
         }
     }
 
-    private Welcome exchangeHello(final Wire wire, final PacketReader packets, final SocketWait wait)
+    private Welcome exchangeHello(
+            final Introduction client, final Wire wire, final PacketReader packets, final SocketWait wait)
             throws IOException {
         try {
             writeAll(
                     wire,
-                    new Hello(0, maxFrameBytes, credentials == null ? "" : credentials.token(), ReleaseNumber.CURRENT)
+                    new Hello(
+                                    0,
+                                    maxFrameBytes,
+                                    credentials == null ? "" : credentials.token(),
+                                    ReleaseNumber.CURRENT,
+                                    client)
                             .packet(),
                     wait);
         } catch (final IOException e) {

@@ -11,6 +11,7 @@ import io.quorate.transport.direct.internal.dial.Causes;
 import io.quorate.transport.direct.internal.dial.Dialer;
 import io.quorate.transport.direct.internal.dial.DialledSocket;
 import io.quorate.transport.internal.FrameListener;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.SilenceWatch;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -44,6 +45,7 @@ public final class DirectConnection implements ReplicaConnection {
     private final FrameListener frames;
     private final EventLoop loop;
     private final Dialer dialer;
+    private final Introduction client;
     private final DirectTransportOptions options;
     private volatile @Nullable Link current;
     private volatile boolean isClosing;
@@ -69,6 +71,7 @@ public final class DirectConnection implements ReplicaConnection {
         this.frames = listener instanceof FrameListener whole ? whole : frame -> null;
         this.loop = loop;
         this.dialer = endpoint.dialer();
+        this.client = endpoint.client();
         this.options = endpoint.options();
     }
 
@@ -207,7 +210,7 @@ public final class DirectConnection implements ReplicaConnection {
     private void dial(final long deadlineNs) {
         final Thread self = Thread.currentThread();
         try {
-            final DialledSocket socket = dialer.dial(node, deadlineNs);
+            final DialledSocket socket = dialer.dial(node, client, deadlineNs);
             loop.execute(() -> onDialled(self, socket));
         } catch (final SocketTimeoutException e) {
             loop.execute(() -> onDialFailed(self, timeoutText()));

@@ -4,12 +4,14 @@ import io.grpc.ConnectivityState;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.transport.grpc.internal.client.channel.Causes;
 import io.quorate.transport.grpc.internal.client.message.PeerKind;
+import io.quorate.transport.grpc.internal.wire.ClientHeaders;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +66,7 @@ final class Dial {
             channel = created;
             watch(created, ConnectivityState.IDLE);
             KVStoreGrpc.newStub(created)
+                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(ClientHeaders.of(connection.client())))
                     .withDeadline(deadline)
                     .getRingState(RingStateRequest.getDefaultInstance(), new RingStateObserver());
         } catch (final Throwable e) {

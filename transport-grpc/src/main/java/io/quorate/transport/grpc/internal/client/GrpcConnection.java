@@ -10,6 +10,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.SafeListener;
 import io.quorate.transport.grpc.GrpcWire;
 import io.quorate.transport.grpc.internal.wire.Failure;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.ReplyRun;
 import io.quorate.transport.internal.SilenceWatch;
 import java.lang.invoke.ConstantBootstraps;
@@ -45,6 +46,7 @@ public final class GrpcConnection implements ReplicaConnection {
     private final ClientRuntime runtime;
     private final NodeDescriptor node;
     private final ReplicaListener listener;
+    private final Introduction client;
     private final ReplyRun.@Nullable Source runs;
     private final CallTable calls;
     private final DeadlineSweep sweep;
@@ -80,6 +82,7 @@ public final class GrpcConnection implements ReplicaConnection {
         this.unaryAcceptsEndNs = new AtomicLong(runtime.nowNs());
         this.node = node;
         this.listener = new SafeListener(listener);
+        this.client = Introduction.of(listener);
         this.runs = listener instanceof ReplyRun.Source source ? source : null;
         this.calls = new CallTable(
                 runtime.options().maxInFlightPerNode(), runtime.backlog().newShare(), () -> heardNs);
@@ -237,6 +240,10 @@ public final class GrpcConnection implements ReplicaConnection {
         } finally {
             leaveCallback(entered);
         }
+    }
+
+    Introduction client() {
+        return client;
     }
 
     /** For the reader of a stream; null if the listener offers none. */

@@ -2,7 +2,6 @@ package io.quorate.transport.grpc.internal.wire;
 
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.quorate.internal.files.ReleaseNumber;
 import java.io.InputStream;
 
 /** The gRPC method {@code quorate.v1.ReplicaStream/Operate}. Its messages are plain frames; see {@code proto/STREAM.md} for the format. */
@@ -16,10 +15,6 @@ public final class StreamMethod {
     /** Request header: the parts of an encoded ring state that the client reads, as bits. A node of 0.9.0 sends no others on the stream. */
     public static final Metadata.Key<String> RING_FLAGS =
             Metadata.Key.of("quorate-ring-flags", Metadata.ASCII_STRING_MARSHALLER);
-
-    /** Request header: the number of the client's release. */
-    public static final Metadata.Key<String> RELEASE =
-            Metadata.Key.of("quorate-release", Metadata.ASCII_STRING_MARSHALLER);
 
     /** Response header: how many requests the node accepts at a time; it refuses more. */
     public static final Metadata.Key<String> MAX_OPERATIONS =
@@ -37,11 +32,11 @@ public final class StreamMethod {
 
     private StreamMethod() {}
 
-    /** The headers with which a client introduces itself. */
+    /** The headers with which a client opens a stream. */
     public static Metadata headersOfClient() {
         final Metadata headers = new Metadata();
         headers.put(RING_FLAGS, Integer.toString(ALL_RING_FLAGS));
-        headers.put(RELEASE, Integer.toString(ReleaseNumber.CURRENT));
+
         return headers;
     }
 }
