@@ -19,6 +19,7 @@ import io.quorate.server.grpc.internal.direct.DirectService;
 import io.quorate.server.grpc.internal.direct.ProtocolChoice;
 import io.quorate.server.grpc.internal.server.AccessInterceptor;
 import io.quorate.server.grpc.internal.server.ConnectionShares;
+import io.quorate.server.grpc.internal.server.ConnectionTraffic;
 import io.quorate.server.grpc.internal.server.KvStoreMethods;
 import io.quorate.server.grpc.internal.server.MessageMemory;
 import io.quorate.server.grpc.internal.server.NodeStream;
@@ -26,6 +27,7 @@ import io.quorate.server.grpc.internal.server.ReplicaMethods;
 import io.quorate.server.grpc.internal.server.RestoreService;
 import io.quorate.server.grpc.internal.server.ScanService;
 import io.quorate.server.grpc.internal.server.StreamsPerConnection;
+import io.quorate.server.grpc.internal.server.TrafficService;
 import io.quorate.server.grpc.internal.server.gate.ConnectionGate;
 import io.quorate.server.grpc.internal.server.gate.ConnectionLimit;
 import io.quorate.server.grpc.internal.server.gate.PrefaceGate;
@@ -191,9 +193,11 @@ public final class GrpcNodeServer implements AutoCloseable {
                 .maxConnectionIdle(options.maxConnectionIdleNs(), TimeUnit.NANOSECONDS)
                 .addTransportFilter(new StreamsPerConnection())
                 .addTransportFilter(new ConnectionShares(loops))
+                .addTransportFilter(new ConnectionTraffic(loops))
                 .addService(KvStoreMethods.service(handler, node))
                 .addService(ReplicaMethods.service(node, handler, scans))
                 .addService(new RestoreService(node))
+                .addService(new TrafficService(loops.newSampler()))
                 .addService(NodeStream.service(node, handler, options, clients))
                 .addService(health.getHealthService());
         final MessageMemory memory = new MessageMemory(budget, clients, addresses);

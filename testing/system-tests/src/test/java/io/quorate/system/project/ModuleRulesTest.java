@@ -137,6 +137,7 @@ class ModuleRulesTest {
                     "io.quorate.node",
                     "io.quorate.node.internal",
                     FILES,
+                    "com.dynatrace.hash4j..",
                     "io.grpc.netty.shaded.io.netty..",
                     "org.jspecify..",
                     "org.slf4j.."));

@@ -10,8 +10,14 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.quorate.node.internal.MemberChange;
 import io.quorate.node.internal.message.RepairScope;
+import io.quorate.proto.kvstore.GetRequest;
+import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.v1.ReplicaGrpc;
+import io.quorate.proto.v1.SampleRequest;
+import io.quorate.proto.v1.SampleResponse;
+import io.quorate.proto.v1.SampledClient;
 import io.quorate.proto.v1.ScanRequest;
+import io.quorate.proto.v1.TrafficGrpc;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.server.grpc.GrpcNodeServerOptions;
@@ -452,6 +458,29 @@ class AccessTest {
             return Status.OK;
         } catch (final StatusRuntimeException e) {
             return e.getStatus();
+        }
+    }
+
+    @Test
+    void shouldShowKeysAndPrincipalsOnlyWhenAnAdministratorAsks() throws IOException {
+        try (GrpcTransport managing = transport(GrpcWire.STREAM, operator, null);
+                GrpcTransport writing = transport(GrpcWire.STREAM, writer, null)) {
+            final ManagedChannel ofWriter = channel(writing);
+            final var unused = KVStoreGrpc.newBlockingStub(ofWriter)
+                    .get(GetRequest.newBuilder().setKey("orders/1").build());
+
+            final StatusRuntimeException denied =
+                    assertThrows(StatusRuntimeException.class, () -> TrafficGrpc.newBlockingStub(ofWriter)
+                            .sample(SampleRequest.getDefaultInstance()));
+            final SampleResponse sample =
+                    TrafficGrpc.newBlockingStub(channel(managing)).sample(SampleRequest.getDefaultInstance());
+
+            assertEquals(Status.Code.PERMISSION_DENIED, denied.getStatus().getCode());
+            assertEquals(
+                    List.of(WRITER),
+                    sample.getClientsList().stream()
+                            .map(SampledClient::getPrincipal)
+                            .toList());
         }
     }
 

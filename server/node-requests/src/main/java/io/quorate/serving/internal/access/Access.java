@@ -38,6 +38,8 @@ public final class Access {
         KEYS,
         /** Needs the role admin. Members make it all the time, so theirs stay out of the audit log. */
         SCAN,
+        /** Needs the role admin. It is made each second, so the audit log has only the first of a connection. */
+        SAMPLE,
         /** Needs the role admin. */
         ADMIN
     }
@@ -116,6 +118,8 @@ public final class Access {
         }
         if (call == Call.ADMIN || (call == Call.SCAN && member == null)) {
             log.admin(principal.name(), address.toString(), method);
+        } else if (call == Call.SAMPLE) {
+            log.adminOnce(principal.name(), address.toString(), method);
         }
         return new Admitted(new GuardedNode(node, principal, address.toString(), log));
     }

@@ -1,5 +1,8 @@
 package io.quorate.serving.internal.access;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -14,6 +17,9 @@ public final class AccessLog {
     private static final Logger AUDIT_LOG = LoggerFactory.getLogger(AUDIT);
     private static final long LOG_GAP_NS = TimeUnit.SECONDS.toNanos(10);
 
+    private static final int MAX_REPEATERS = 64;
+
+    private final Set<List<String>> repeaters = new HashSet<>();
     private final LongAdder denied = new LongAdder();
     private final LongAdder unauthenticated = new LongAdder();
     private final AtomicLong nextLogNs = new AtomicLong(System.nanoTime());
@@ -32,6 +38,16 @@ public final class AccessLog {
 
     void admin(final String principal, final String address, final String action) {
         AUDIT_LOG.info("{} from {}: {}", principal, address, action);
+    }
+
+    /** For a call that is repeated each second: logs it once for each connection. */
+    synchronized void adminOnce(final String principal, final String address, final String action) {
+        if (repeaters.size() == MAX_REPEATERS) {
+            repeaters.clear();
+        }
+        if (repeaters.add(List.of(principal, address, action))) {
+            admin(principal, address, action);
+        }
     }
 
     public long deniedCount() {

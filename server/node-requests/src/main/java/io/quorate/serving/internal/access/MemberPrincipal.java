@@ -46,7 +46,7 @@ final class MemberPrincipal extends Principal {
     }
 
     @Override
-    String name() {
+    public String name() {
         return isMember() ? super.name() : "a former member";
     }
 

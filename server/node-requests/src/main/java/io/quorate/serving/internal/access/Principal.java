@@ -23,7 +23,7 @@ public class Principal {
         this.grant = grant;
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 

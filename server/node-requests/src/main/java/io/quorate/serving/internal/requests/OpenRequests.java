@@ -10,6 +10,8 @@ import io.quorate.serving.internal.limits.ClientLimits;
 import io.quorate.serving.internal.limits.ClientLoad;
 import io.quorate.serving.internal.limits.LoadReservation;
 import io.quorate.serving.internal.limits.MessageBudget;
+import io.quorate.serving.internal.traffic.ClientConnection;
+import io.quorate.serving.internal.traffic.SeenRequest;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.frame.FrameFormat;
@@ -70,6 +72,7 @@ public final class OpenRequests {
     private final NodeHandler node;
     private final Protocol protocol;
     private final Share share;
+    private final ClientConnection traffic;
     private final EventExecutor loop;
     private final NodeFrame nodeFrame;
     private final Lookahead lookahead;
@@ -89,6 +92,7 @@ public final class OpenRequests {
     private int heldCount;
     private boolean isInFrame;
     private boolean isHandling;
+    private boolean isSampled;
     private boolean isDrainPlanned;
     private boolean awaitsSlice;
     private boolean isOver;
@@ -98,12 +102,14 @@ public final class OpenRequests {
             final NodeFrame nodeFrame,
             final Protocol protocol,
             final Share share,
+            final ClientConnection traffic,
             final ClientLoad.Part client,
             final ClientLimits limits,
             final int maxOpen) {
         this.node = node;
         this.protocol = protocol;
         this.share = share;
+        this.traffic = traffic;
         this.loop = share.loop().executor();
         this.nodeFrame = nodeFrame;
         this.lookahead = new Lookahead(nodeFrame);
@@ -118,6 +124,7 @@ public final class OpenRequests {
     public void begin(final ByteBuffer frame, final int offset, final int length, final long arrivedNs) {
         reader.wrap(frame, offset, length);
         lookahead.begin(frame, offset, length);
+        traffic.onBytes(length);
         receivedNs = arrivedNs;
         isInFrame = true;
     }
@@ -126,6 +133,7 @@ public final class OpenRequests {
     public void beginLarge(final ByteBuffer frame, final int length, final long arrivedNs) {
         reader.wrapLarge(frame, 0, length);
         lookahead.stop();
+        traffic.onBytes(length);
         receivedNs = arrivedNs;
         isInFrame = true;
     }
@@ -150,11 +158,13 @@ public final class OpenRequests {
         }
         nodeFrame.begin();
         isHandling = true;
+        isSampled = traffic.isSampled();
+        int count = 0;
         try {
             long waitedUs = 0;
-            for (int count = 0; isInFrame && mayContinue(); count++) {
+            while (isInFrame && mayContinue()) {
                 if (reader.next()) {
-                    if (count % ENTRIES_PER_CLOCK_READ == 0) {
+                    if (count++ % ENTRIES_PER_CLOCK_READ == 0) {
                         waitedUs = (System.nanoTime() - receivedNs) / NS_PER_US;
                     }
                     lookahead.advance();
@@ -165,6 +175,7 @@ public final class OpenRequests {
             }
         } finally {
             isHandling = false;
+            traffic.onRequests(count);
             load.release();
             nodeFrame.end();
         }
@@ -196,11 +207,16 @@ public final class OpenRequests {
             openCount++;
             heldCount += isHeld ? 1 : 0;
             answer.isHeld = isHeld;
+            answer.noteForSample();
             node.handle(reader, answer.open(callId, reader.kind(), bytes, receivedNs + timeoutUs * NS_PER_US), answer);
         }
     }
 
     private void refuse(final long callId, final int code, final String why) {
+        traffic.onFailure(ReplicaListener.OVERLOADED);
+        if (isSampled) {
+            traffic.offer(new SeenRequest().copyOf(reader), null);
+        }
         protocol.failure(callId, ReplicaListener.OVERLOADED, code, why);
     }
 
@@ -265,6 +281,7 @@ public final class OpenRequests {
     private void take(final Answer answer) {
         final NodeReply reply = answer.reply();
         try {
+            count(answer, reply);
             if (isOver || answer.isCancelled) {
                 return;
             }
@@ -286,6 +303,17 @@ public final class OpenRequests {
             } else {
                 load.give(answer.requestBytes);
             }
+        }
+    }
+
+    private void count(final Answer answer, final NodeReply reply) {
+        if (answer.hasFailed) {
+            traffic.onFailure(answer.fate);
+        } else {
+            traffic.onBytes(reply.valueLength());
+        }
+        if (answer.seen != null) {
+            traffic.offer(answer.seen, answer.hasFailed ? null : reply);
         }
     }
 
@@ -329,6 +357,9 @@ public final class OpenRequests {
         private int code;
         private @Nullable String detail;
 
+        /** Null unless the loop was sampling when the request came. */
+        private @Nullable SeenRequest seen;
+
         Answer(final int index) {
             this.index = index;
         }
@@ -344,6 +375,14 @@ public final class OpenRequests {
                     && !ReplicaRequest.mayBeHeld(newKind)
                     && share.loop().borrowReply();
             return nodeFrame.include(reply());
+        }
+
+        void noteForSample() {
+            if (isSampled) {
+                seen = (seen == null ? new SeenRequest() : seen).copyOf(reader);
+            } else if (seen != null) {
+                seen = null;
+            }
         }
 
         NodeReply reply() {

@@ -3,6 +3,7 @@ package io.quorate.serving.internal.requests;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadEventLoop;
 import io.quorate.node.NodeReply;
+import io.quorate.serving.internal.traffic.LoopTraffic;
 import io.quorate.transport.internal.packet.LargeBuffers;
 import java.util.ArrayDeque;
 import java.util.concurrent.RejectedExecutionException;
@@ -27,6 +28,7 @@ public final class ServerLoop {
     private final ArrayDeque<Share> waiting = new ArrayDeque<>();
     private final LargeBuffers buffers;
     private final Handover handover;
+    private final LoopTraffic traffic;
     private final ByteBufAllocator allocator = new LoopAllocator();
     private final Runnable runSlice = this::runSlice;
     private final Runnable afterPass = this::afterPass;
@@ -39,6 +41,7 @@ public final class ServerLoop {
         this.executor = executor;
         this.buffers = buffers;
         this.handover = handover;
+        this.traffic = new LoopTraffic(executor);
     }
 
     /** For any thread. All loops of the node share it. */
@@ -53,6 +56,10 @@ public final class ServerLoop {
     /** For connections whose handlers never let a buffer grow. */
     public ByteBufAllocator allocator() {
         return allocator;
+    }
+
+    public LoopTraffic traffic() {
+        return traffic;
     }
 
     public LargeBuffers buffers() {

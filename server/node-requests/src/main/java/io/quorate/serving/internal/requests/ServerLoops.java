@@ -2,6 +2,7 @@ package io.quorate.serving.internal.requests;
 
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadEventLoop;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
+import io.quorate.serving.internal.traffic.TrafficSampler;
 import io.quorate.transport.internal.packet.LargeBuffers;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,10 @@ public final class ServerLoops {
                     .scheduleWithFixedDelay(
                             () -> lag.onRun(System.nanoTime()), LoopLag.GAP_NS, LoopLag.GAP_NS, TimeUnit.NANOSECONDS);
         }
+    }
+
+    public TrafficSampler newSampler() {
+        return new TrafficSampler(loops.stream().map(ServerLoop::traffic).toList());
     }
 
     /** The loop for a new connection. */

@@ -60,6 +60,7 @@ class OpenRequestsTest implements OpenRequests.Protocol, ReplyPacker.Receiver {
             }),
             this,
             share,
+            share.loop().traffic().connect(null),
             client,
             limits,
             1);

@@ -149,6 +149,11 @@ public final class RestoreCalls implements AutoCloseable {
         return new RepairCalls(channel);
     }
 
+    /** {@return calls that sample the traffic, on this connection} */
+    public TrafficCalls traffic() {
+        return new TrafficCalls(channel);
+    }
+
     /**
      * Reads a page.
      *

@@ -11,8 +11,11 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.quorate.server.grpc.internal.server.gate.ConnectionLimit;
 import io.quorate.serving.internal.access.Access;
 import io.quorate.serving.internal.access.GuardedNode;
+import io.quorate.serving.internal.access.NodeHandler;
 import io.quorate.serving.internal.access.PeerIdentity;
+import io.quorate.serving.internal.limits.ClientLoad;
 import io.quorate.serving.internal.requests.Share;
+import io.quorate.serving.internal.traffic.ClientConnection;
 import io.quorate.thread.internal.FaultLog;
 import io.quorate.transport.internal.frame.FrameFormatException;
 import io.quorate.transport.internal.packet.Goodbye;
@@ -208,8 +211,7 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
         }
         final Access access = service.access();
         if (access == null) {
-            welcome(new Session.Login(
-                    service.node(), service.addresses().loadOf(channel.remoteAddress()), hello.maxFrameBytes()));
+            welcome(hello, service.node(), service.addresses().loadOf(channel.remoteAddress()), "");
             return;
         }
         final Access.Verdict verdict = access.admit(callerOf(hello), Access.Call.KEYS, "the direct transport");
@@ -218,7 +220,7 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         final GuardedNode node = ((Access.Admitted) verdict).node();
-        welcome(new Session.Login(node, node.principal().load(), hello.maxFrameBytes()));
+        welcome(hello, node, node.principal().load(), node.principal().name());
     }
 
     private Access.Caller callerOf(final Hello hello) {
@@ -231,7 +233,11 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
                 showsToken ? hello.token() : null);
     }
 
-    private void welcome(final Session.Login login) {
+    private void welcome(final Hello hello, final NodeHandler node, final ClientLoad load, final String principal) {
+        final ClientConnection traffic = share.loop().traffic().connect(channel.remoteAddress());
+        traffic.introduce(hello.client(), hello.release());
+        traffic.logIn(principal);
+        final Session.Login login = new Session.Login(node, load, hello.maxFrameBytes(), traffic);
         session = new Session(channel, out, share, service, login, this::serve, this::onFault);
         watch.onHandshakeDone();
         out.add(new Welcome(0, service.maxFrameBytes(), service.options().maxConcurrentCallsPerConnection()).packet());

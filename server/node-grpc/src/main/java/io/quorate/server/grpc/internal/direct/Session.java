@@ -8,6 +8,7 @@ import io.quorate.serving.internal.limits.ClientLoad;
 import io.quorate.serving.internal.requests.OpenRequests;
 import io.quorate.serving.internal.requests.ReplyPacker;
 import io.quorate.serving.internal.requests.Share;
+import io.quorate.serving.internal.traffic.ClientConnection;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;
@@ -35,6 +36,7 @@ final class Session implements OpenRequests.Protocol {
     private final Runnable serve;
     private final Consumer<Throwable> onFault;
     private final ClientLoad.Part load;
+    private final ClientConnection traffic;
     private final ReplyPacker packer;
     private final LargeFrames large;
     private final OpenRequests requests;
@@ -61,6 +63,7 @@ final class Session implements OpenRequests.Protocol {
         this.maxStuckNs =
                 service.options().keepAliveTimeNs() + service.options().keepAliveTimeoutNs();
         this.load = login.client().requests();
+        this.traffic = login.traffic();
         this.large = new LargeFrames(
                 service.budget(),
                 login.client(),
@@ -73,6 +76,7 @@ final class Session implements OpenRequests.Protocol {
                 new NodeFrame(service.storage(), packer),
                 this,
                 share,
+                login.traffic(),
                 load,
                 service.clients(),
                 service.options().maxConcurrentCallsPerConnection());
@@ -84,8 +88,9 @@ final class Session implements OpenRequests.Protocol {
      * @param node the node as it may see it
      * @param client what it has under way, over all its connections
      * @param maxFrameBytes the largest answer that it takes
+     * @param traffic counts its requests; the session closes it
      */
-    record Login(NodeHandler node, ClientLoad client, int maxFrameBytes) {}
+    record Login(NodeHandler node, ClientLoad client, int maxFrameBytes, ClientConnection traffic) {}
 
     /** Continues with a frame that has begun. Returns whether the next packet may follow now. */
     boolean isReady() {
@@ -212,6 +217,7 @@ final class Session implements OpenRequests.Protocol {
     void end() {
         isOver = true;
         requests.end();
+        traffic.close();
         packer.clear();
         large.release();
         releaseUnread();

@@ -12,6 +12,7 @@ import io.grpc.Status;
 import io.grpc.health.v1.HealthGrpc;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.v1.ReplicaGrpc;
+import io.quorate.proto.v1.TrafficGrpc;
 import io.quorate.serving.internal.access.Access;
 import io.quorate.serving.internal.access.GuardedNode;
 import io.quorate.serving.internal.access.NodeHandler;
@@ -101,6 +102,9 @@ public final class AccessInterceptor extends ServerTransportFilter implements Se
     private static Access.Call kindOf(final String method) {
         if (CHECKED_INSIDE.contains(method)) {
             return Access.Call.KEYS;
+        }
+        if (method.equals(TrafficGrpc.getSampleMethod().getFullMethodName())) {
+            return Access.Call.SAMPLE;
         }
         return method.equals(ReplicaGrpc.getScanMethod().getFullMethodName()) ? Access.Call.SCAN : Access.Call.ADMIN;
     }

@@ -10,12 +10,15 @@ import io.quorate.node.ReplySink;
 import io.quorate.serving.internal.access.NodeHandler;
 import io.quorate.serving.internal.limits.MessageBudget;
 import io.quorate.serving.internal.requests.Share;
+import io.quorate.serving.internal.traffic.ClientConnection;
+import io.quorate.serving.internal.traffic.SeenRequest;
 import io.quorate.thread.internal.FaultLog;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.wire.BadAnswerException;
 import io.quorate.transport.grpc.internal.wire.WireFailure;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,22 +37,31 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
     private final NodeMethod<Q, M> method;
     private final NodeHandler node;
     private final Share share;
+    private final ClientConnection traffic;
     private final MessageMemory.@Nullable Use memory = MessageMemory.current();
     private @Nullable Q message;
     private boolean ended;
 
-    private NodeCall(final ServerCall<Q, M> call, final NodeMethod<Q, M> method, final NodeHandler node) {
+    /** Null unless the loop was sampling when the request came. */
+    private @Nullable SeenRequest seen;
+
+    private NodeCall(
+            final ServerCall<Q, M> call,
+            final Metadata headers,
+            final NodeMethod<Q, M> method,
+            final NodeHandler node) {
         this.call = call;
         this.method = method;
         this.node = node;
         this.share = ConnectionShares.of(call.getAttributes());
+        this.traffic = ConnectionTraffic.of(call, headers, node);
     }
 
     static <Q, M> ServerCallHandler<Q, M> handler(final NodeMethod<Q, M> method, final NodeHandler node) {
         return (call, headers) -> {
             // Ask for two messages, although one is expected, to detect a second request, which is an error.
             call.request(2);
-            return new NodeCall<>(call, method, AccessInterceptor.nodeOf(call, node));
+            return new NodeCall<>(call, headers, method, AccessInterceptor.nodeOf(call, node));
         };
     }
 
@@ -80,6 +92,7 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
         }
         final NodeRequest request = method.request(received);
         spend(request.valueLength());
+        countRequest(request);
         if (memory != null && request.kind() == ReplicaRequest.READ && !memory.mayAnswer()) {
             fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MessageBudget.NO_MEMORY_FOR_ANSWER, 0);
             return;
@@ -94,6 +107,7 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
             throw new IllegalStateException("a reply to a call without request");
         }
         spend(reply.valueLength());
+        countEnd(reply, 0);
         if (call.isCancelled()) {
             return;
         }
@@ -139,6 +153,37 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
         }
     }
 
+    /** Members ask for each other's rings, and are no clients for that. */
+    private void countRequest(final NodeRequest request) {
+        if (request.kind() != ReplicaRequest.RING_STATE) {
+            traffic.onRequests(1);
+            traffic.onBytes(request.keyLength() + request.valueLength());
+            seen = traffic.isSampled() ? new SeenRequest().copyOf(request) : null;
+        }
+    }
+
+    /** Only a sample reads the counts, so only that is worth a task for the event loop. */
+    private void countEnd(final @Nullable NodeReply reply, final int fate) {
+        final SeenRequest request = seen;
+        if (request == null) {
+            return;
+        }
+        seen = null;
+        final boolean isCall = request.end(reply);
+        final int bytes = reply == null ? 0 : reply.valueLength();
+        try {
+            share.loop().executor().execute(() -> {
+                traffic.onBytes(bytes);
+                traffic.onFailure(fate);
+                if (isCall) {
+                    traffic.offer(request);
+                }
+            });
+        } catch (final RejectedExecutionException e) {
+            LOG.debug("the server is being stopped", e);
+        }
+    }
+
     private void spend(final int valueBytes) {
         if (valueBytes >= MIN_COSTLY_BYTES && share.loop().executor().inEventLoop()) {
             share.spend(valueBytes);
@@ -146,6 +191,7 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
     }
 
     private void fail(final int fate, final int code, final @Nullable String detail, final long ringEpoch) {
+        countEnd(null, fate);
         call.close(WireFailure.statusOf(fate, code, detail), WireFailure.trailersOf(fate, code, ringEpoch));
     }
 }

@@ -74,6 +74,7 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
                 new NodeFrame(storage, replies.packer()),
                 this,
                 share,
+                ConnectionTraffic.of(call, headers, node),
                 client,
                 limits,
                 options.maxConcurrentCallsPerConnection());
