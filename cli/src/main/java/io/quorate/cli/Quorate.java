@@ -16,6 +16,7 @@ import io.quorate.cli.internal.operation.RingCommand;
 import io.quorate.cli.internal.operation.WatchCommand;
 import io.quorate.cli.internal.redis.RedisCommand;
 import io.quorate.cli.internal.simulate.SimulateCommand;
+import io.quorate.cli.internal.top.TopCommand;
 import io.quorate.cli.internal.up.UpCommand;
 import io.quorate.cli.support.internal.option.OptionNames;
 import io.quorate.cli.support.internal.program.CommandFailure;
@@ -117,6 +118,7 @@ public final class Quorate implements Runnable {
             ImportCommand.class,
             PurgeCommand.class,
             RingCommand.class,
+            TopCommand.class,
             RedisCommand.class,
             SimulateCommand.class,
             AutoComplete.GenerateCompletion.class,

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.QuorateClient;
 import io.quorate.cli.internal.restore.BackupScan;
+import io.quorate.cli.internal.top.TopCommand;
 import io.quorate.cli.support.internal.option.ConnectionOptions;
 import io.quorate.cli.support.internal.option.Durations;
 import io.quorate.cli.support.internal.option.OptionNames;
@@ -246,7 +247,8 @@ final class UrlTarget {
             }
         } else if ((url.scheme() == Scheme.REDIS) != command.parent().name().equals("redis")) {
             throw new IllegalArgumentException(command.qualifiedName() + " is not for the servers of "
-                    + url.scheme().prefix() + ": see its --help");
+                    + url.scheme().prefix() + ": "
+                    + (command.userObject() instanceof TopCommand ? TopCommand.ON_REDIS : "see its --help"));
         }
     }
 
