@@ -688,7 +688,7 @@ public final class QuorateClientBuilder {
             OptionChecks.range("the length of name", name.length(), 1, Introduction.MAX_NAME_CHARS);
         }
         return new EngineConfig.Reports(
-                Introduction.ofNewClient(name == null ? ProcessHandle.current().pid() + "@" + HostName.LOCAL : name),
+                name == null ? ProcessHandle.current().pid() + "@" + HostName.LOCAL : name,
                 OptionChecks.durationNs("slowCallThreshold", slowCallThreshold),
                 slowCallKeys);
     }

@@ -1,7 +1,6 @@
 package io.quorate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,7 +14,6 @@ import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
-import io.quorate.transport.internal.Introduction;
 import io.quorate.validation.KeyValuePolicy;
 import java.time.Duration;
 import java.util.List;
@@ -106,12 +104,7 @@ class QuorateClientBuilderTest {
                         new EngineConfig.Reads(ReadFanOut.QUORUM, "eu-1a", 37),
                         new EngineConfig.Start(Set.of(), false, false, true, false, true),
                         null,
-                        new EngineConfig.Reports(
-                                new Introduction(
-                                        "orders",
-                                        config.engine().reports().client().instance()),
-                                38,
-                                true)),
+                        new EngineConfig.Reports("orders", 38, true)),
                 config.engine());
         assertSame(env, config.env());
         assertSame(listener, config.listener());
@@ -121,11 +114,9 @@ class QuorateClientBuilderTest {
 
     @Test
     void shouldNameItselfByProcessAndHostWhenItHasNoName() {
-        final Introduction one = valid().check().engine().reports().client();
-
-        assertEquals(ProcessHandle.current().pid() + "@" + HostName.LOCAL, one.name());
-        assertNotEquals(
-                one.instance(), valid().check().engine().reports().client().instance());
+        assertEquals(
+                ProcessHandle.current().pid() + "@" + HostName.LOCAL,
+                valid().check().engine().reports().name());
         assertThrows(IllegalArgumentException.class, () -> valid().name("").check());
         assertThrows(IllegalArgumentException.class, () -> valid().name("x".repeat(201))
                 .check());

@@ -11,7 +11,6 @@ import io.quorate.quorum.ReadFanOut;
 import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
-import io.quorate.transport.internal.Introduction;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.Parameter;
 import io.quorate.url.internal.Scheme;
@@ -65,12 +64,7 @@ class UrlOptionsTest {
                         new EngineConfig.Reads(ReadFanOut.QUORUM, "eu-1a", 37),
                         new EngineConfig.Start(Set.of(), true, false, true, true, true),
                         WriteOrder.REAL_TIME,
-                        new EngineConfig.Reports(
-                                new Introduction(
-                                        "orders",
-                                        config.engine().reports().client().instance()),
-                                38_000,
-                                true)),
+                        new EngineConfig.Reports("orders", 38_000, true)),
                 config.engine());
         assertEquals(30, config.batchConcurrency());
         final Set<Parameter> ofClient = Arrays.stream(Parameter.values())

@@ -5,7 +5,6 @@ import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.RingConfig;
-import io.quorate.transport.internal.Introduction;
 import io.quorate.validation.KeyValuePolicy;
 import java.util.Collections;
 import java.util.List;
@@ -46,12 +45,12 @@ public record EngineConfig(
     /**
      * What the client tells operators.
      *
-     * @param client how it introduces itself to nodes
+     * @param name what it tells nodes; empty for none
      * @param slowCallNs the time from which a call is slow
      * @param showsKeys whether the text of a slow call has its key
      */
-    public record Reports(Introduction client, long slowCallNs, boolean showsKeys) {
-        public static final Reports DEFAULT = new Reports(Introduction.NONE, 100_000_000L, false);
+    public record Reports(String name, long slowCallNs, boolean showsKeys) {
+        public static final Reports DEFAULT = new Reports("", 100_000_000L, false);
     }
 
     /**

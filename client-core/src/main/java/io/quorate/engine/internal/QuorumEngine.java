@@ -50,6 +50,7 @@ import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.transport.Transport;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.LentLoop;
 import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
@@ -181,8 +182,7 @@ public final class QuorumEngine implements Engine {
                 this::atomicWindowSize));
         this.overload = new Overload(env, metrics);
         this.listener = new GuardedListener(clientListener, metrics);
-        this.slow =
-                new SlowCalls(config.reports().slowCallNs(), config.reports().showsKeys(), env, listener);
+        this.slow = newSlowCalls(config.reports());
         this.shards =
                 new Shards(LentLoop.of(transport), slots, gate, window, limits.maxLingering(), env, metrics, listener);
 
@@ -243,9 +243,7 @@ public final class QuorumEngine implements Engine {
                 accounting);
         this.phases = new PhaseStart(env, topology, admission, slots, shards, setup, window);
         this.atomic = newAtomicEngine(config, accounting);
-        overload.watch(Stream.of(SizeClass.values())
-                .flatMap(size -> Stream.of(windows.of(size).limit(), atomic.limit(size)))
-                .toList());
+        watchOverload();
         gate.explainBy(overload);
         this.copyReads = new CopyReads(env, start, atomic);
         this.watches = new KeyWatches(env, feeds, copyReads);
@@ -260,7 +258,14 @@ public final class QuorumEngine implements Engine {
         makeSlots(setup, retryBudget, reads, accounting);
     }
 
+    private SlowCalls newSlowCalls(final EngineConfig.Reports reports) {
+        return new SlowCalls(reports.slowCallNs(), reports.showsKeys(), env, listener);
+    }
+
     private RingManager newRings(final EngineConfig config) {
+        // Its first writer id is random, and so tells it from other clients of its name.
+        final Introduction client =
+                new Introduction(config.reports().name(), stamps.clock().writerId());
         return new RingManager(
                 config,
                 replication,
@@ -272,6 +277,7 @@ public final class QuorumEngine implements Engine {
                 (descriptor, watcher) -> new Node(
                         descriptor,
                         config,
+                        client,
                         replication,
                         env,
                         transport,
@@ -305,6 +311,12 @@ public final class QuorumEngine implements Engine {
                 env,
                 metrics,
                 listener));
+    }
+
+    private void watchOverload() {
+        overload.watch(Stream.of(SizeClass.values())
+                .flatMap(size -> Stream.of(windows.of(size).limit(), atomic.limit(size)))
+                .toList());
     }
 
     private AtomicEngine newAtomicEngine(final EngineConfig config, final OperationAccounting accounting) {

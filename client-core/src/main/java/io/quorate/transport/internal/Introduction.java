@@ -1,7 +1,6 @@
 package io.quorate.transport.internal;
 
 import io.quorate.transport.ReplicaListener;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * What a client tells each node about itself when it connects.
@@ -21,10 +20,6 @@ public record Introduction(String name, long instance) {
     /** Cuts the name, since any caller may have sent it. */
     public Introduction {
         name = name.substring(0, Math.min(name.length(), MAX_NAME_CHARS));
-    }
-
-    public static Introduction ofNewClient(final String name) {
-        return new Introduction(name, ThreadLocalRandom.current().nextLong() | 1);
     }
 
     public static Introduction of(final ReplicaListener listener) {

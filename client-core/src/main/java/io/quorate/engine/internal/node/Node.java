@@ -124,6 +124,7 @@ public final class Node {
     public Node(
             final NodeDescriptor descriptor,
             final EngineConfig config,
+            final Introduction client,
             final CurrentReplication replication,
             final Env env,
             final Transport transport,
@@ -135,7 +136,7 @@ public final class Node {
             final ClientPressure pressure) {
         this.descriptor = descriptor;
         this.timing = config.timing();
-        this.client = config.reports().client();
+        this.client = client;
         this.env = env;
         this.nextLossReportNs = env.nowNs();
         this.transport = transport;
