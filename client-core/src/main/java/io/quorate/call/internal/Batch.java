@@ -5,11 +5,9 @@ import static io.quorate.call.internal.BatchStage.Simple.ENDED;
 import static io.quorate.call.internal.BatchStage.Simple.RUNNING;
 
 import io.quorate.engine.internal.OpenBatches;
-import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.SlowBatch;
-import io.quorate.engine.internal.observe.SlowCalls;
 import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
@@ -439,13 +437,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         }
         final long latencyNs = calls.env().nowNs() - batchCalledNs;
         answer();
-        final Runnable report =
-                calls.engine().part(SlowCalls.class).reportOf(kind, slow, latencyNs, succeeded.get() < entries.size());
-        if (report != null) {
-            // As a continuation, since listeners and logs may block, and this thread may be at work for all atomic
-            // keys.
-            calls.engine().part(AtomicEngine.class).complete(List.of(report));
-        }
+        calls.engine().reportBatch(kind, slow, latencyNs, succeeded.get() < entries.size());
     }
 
     private void answer() {

@@ -4,6 +4,7 @@ import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
+import io.quorate.engine.internal.observe.SlowBatch;
 import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.metrics.OperationKind;
@@ -135,6 +136,10 @@ public interface Engine {
     default TraceSource traceBatch(final OperationKind kind, final int keyCount) {
         return TraceSource.NONE;
     }
+
+    /** Tells the listener and the log of a batch that has ended, if it was slow. */
+    default void reportBatch(
+            final OperationKind kind, final SlowBatch batch, final long latencyNs, final boolean hasFailed) {}
 
     /** Whether so many nodes are unhealthy that some keys may lack a quorum of this size. */
     default boolean mayLackQuorum(final int quorum) {

@@ -13,6 +13,7 @@ import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.observe.SlowBatch;
 import io.quorate.engine.internal.observe.SlowCalls;
 import io.quorate.engine.internal.observe.TraceSource;
 import io.quorate.engine.internal.operation.Admission;
@@ -540,6 +541,17 @@ public final class QuorumEngine implements Engine {
     }
 
     @Override
+    public void reportBatch(
+            final OperationKind kind, final SlowBatch batch, final long latencyNs, final boolean hasFailed) {
+        final Runnable report = slow.reportOf(kind, batch, latencyNs, hasFailed);
+        if (report != null) {
+            // As a continuation, since listeners and logs may block, and this thread may be at work for all atomic
+            // keys.
+            atomic.complete(List.of(report));
+        }
+    }
+
+    @Override
     public int keysUnderOverload(final OperationKind kind, final SizeClass size) {
         return (OperationCodes.isPhase(kind.code())
                         ? atomic.limit(size)
@@ -624,9 +636,7 @@ public final class QuorumEngine implements Engine {
         if (type.isInstance(gate)) {
             return type.cast(gate);
         }
-        if (type.isInstance(slow)) {
-            return type.cast(slow);
-        }
+
         if (type.isInstance(batches)) {
             return type.cast(batches);
         }
