@@ -27,11 +27,17 @@ public final class NearNames {
                 // The distance is at least the difference of the lengths, so a long word costs no comparison.
                 .filter(name -> word.length() - name.length() <= limit)
                 .filter(name ->
-                        distance(word, name) <= limit || (word.length() >= MIN_PREFIX_LENGTH && name.startsWith(word)))
+                        isNear(word, name, limit) || (word.length() >= MIN_PREFIX_LENGTH && name.startsWith(word)))
                 .sorted(Comparator.<String>comparingInt(name -> distance(word, name))
                         .thenComparing(Comparator.naturalOrder()))
                 .limit(MAX_SUGGESTIONS)
                 .toList();
+    }
+
+    /** Two mistakes turn far too many longer words into a name of three letters. */
+    private static boolean isNear(final String word, final String name, final int limit) {
+        final boolean isShortName = name.length() <= CHARS_PER_MISTAKE && word.length() > name.length();
+        return distance(word, name) <= (isShortName ? 1 : limit);
     }
 
     /** How many characters have to be put in, taken out or replaced. */
