@@ -137,7 +137,7 @@ public final class RespWriter {
      */
     public RespWriter part(final ByteBuffer source, final int offset, final int count) {
         ensureCapacity(count);
-        source.get(offset, bytes, length, count);
+        source.get(/* index= */ offset, bytes, /* offset= */ length, /* length= */ count);
         length += count;
         return this;
     }

@@ -200,7 +200,7 @@ class FailingDiskIT {
                     assertEquals(Outcome.NOT_APPLIED, refusal.outcome(), refusal::toString);
                     assertTrue(refusal.getMessage().contains("full"), refusal::getMessage);
                     assertEquals("value", client.get("before").text());
-                    assertFalse(client.get(key).exists(), "a refused write is in the cache");
+                    assertFalse(client.get(key).found(), "a refused write is in the cache");
                 }
                 disk.freeDisk();
                 assertTrue(Poll.withinSeconds(60, () -> isWritten(client)), "the node takes no writes again");
