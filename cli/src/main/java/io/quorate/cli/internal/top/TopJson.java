@@ -89,9 +89,9 @@ final class TopJson {
         addRate(json, "calls", client.calls);
         addRate(json, "writes", client.writes);
         addRate(json, "bytes", client.bytes);
-        addRate(json, "requests", client.counts.requests());
-        addRate(json, "trafficBytes", client.counts.bytes());
-        addRate(json, "refusals", client.counts.refusals());
+        addRate(json, "requests", (double) client.counts.requests());
+        addRate(json, "trafficBytes", (double) client.counts.bytes());
+        addRate(json, "refusals", (double) client.counts.refusals());
         return json;
     }
 

@@ -116,9 +116,9 @@ final class TopText {
                 tally.clients(),
                 client -> List.of(
                         rate(client.calls),
-                        rate(client.counts.requests()),
-                        size(client.counts.bytes()),
-                        rate(client.counts.refusals())));
+                        rate((double) client.counts.requests()),
+                        size((double) client.counts.bytes()),
+                        rate((double) client.counts.refusals())));
     }
 
     private void clientTable(

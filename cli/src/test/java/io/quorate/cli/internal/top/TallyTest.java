@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 
 /** The estimates, at rates where nodes keep only a small share of the calls. */
 class TallyTest {
-    private static final int ROUNDS = 5;
-    private static final int CALLS_PER_ROUND = 300_000;
+    private static final int ROUNDS = 10;
+    private static final int CALLS_PER_ROUND = 150_000;
     private static final int LARGE_BYTES = 500_000;
 
     /** Lets the test be the event loop, and decide when a sample ends. */

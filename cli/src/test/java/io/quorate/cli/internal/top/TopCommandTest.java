@@ -83,7 +83,7 @@ class TopCommandTest {
         final CountDownLatch settled = new CountDownLatch(2 * TICKS_PER_SECOND);
         final var unused = load.scheduleAtFixedRate(
                 () -> {
-                    final var ended = CompletableFuture.allOf(tick.get().toArray(CompletableFuture[]::new))
+                    final var unusedEnd = CompletableFuture.allOf(tick.get().toArray(CompletableFuture[]::new))
                             .thenRun(settled::countDown);
                 },
                 0,

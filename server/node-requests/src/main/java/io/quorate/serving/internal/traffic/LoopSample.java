@@ -20,7 +20,7 @@ final class LoopSample {
     private static final int MAX_NEW_CONNECTIONS = 1_000;
 
     /** The key bytes that a call may have on average. Longer keys make the sample smaller. */
-    private static final int KEY_BYTES_PER_CALL = 64;
+    private static final int KEY_BYTES_PER_CALL = 128;
 
     private static final double THRESHOLD_STEP = 0.7;
 

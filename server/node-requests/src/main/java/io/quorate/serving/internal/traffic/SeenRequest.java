@@ -36,6 +36,10 @@ public final class SeenRequest {
 
     public SeenRequest copyOf(final ReplicaRequest request) {
         kind = request.kind();
+        if (kind == ReplicaRequest.READ_VERSION) {
+            // Half of all requests of puts, and never a call.
+            return this;
+        }
         requestId = request.requestId();
         timestamp = request.timestamp();
         keyLength = request.keyLength();

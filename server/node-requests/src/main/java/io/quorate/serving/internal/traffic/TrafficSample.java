@@ -94,9 +94,11 @@ public record TrafficSample(long elapsedNs, double threshold, List<Client> clien
         /** The bits of a double's fraction. */
         private static final int PRECISION = 53;
 
+        private static final double SMALLEST = 1.0 / (1L << PRECISION);
+
         /** Above 0, and at most 1. It follows from the id, so all replicas sample the same calls. */
         static double priorityOf(final long id, final int weight) {
-            return Math.scalb((double) ((id >>> (Long.SIZE - PRECISION)) | 1), -PRECISION) / weight;
+            return (double) ((id >>> (Long.SIZE - PRECISION)) | 1) * SMALLEST / weight;
         }
 
         public double priority() {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrafficSampler {
     public static final int MAX_SAMPLES = 4;
-    public static final int MAX_CALLS = 1 << 14;
+    public static final int MAX_CALLS = 1 << 13;
 
     private static final long LONGEST_NS = TimeUnit.SECONDS.toNanos(5);
 
