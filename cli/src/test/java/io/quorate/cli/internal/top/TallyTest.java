@@ -177,6 +177,19 @@ class TallyTest {
     }
 
     @Test
+    void shouldKeepEveryCallAgainWhenAHighLoadHasEnded() {
+        round(number -> replicas.get(0).get(0, get("busy"), 0));
+        final IntConsumer calm = number -> {
+            if (number < 100) {
+                replicas.get(0).get(0, get("calm"), 0);
+            }
+        };
+        round(calm);
+
+        assertEquals(100, round(calm).samples().get("a").calls().size());
+    }
+
+    @Test
     void shouldRefuseAFurtherSampleWhenTooManyAreUnderWay() {
         final Replica replica = replicas.get(0);
         Stream.generate(replica::begin)

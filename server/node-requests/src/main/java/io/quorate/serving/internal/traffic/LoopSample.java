@@ -34,10 +34,15 @@ final class LoopSample {
     private final Map<ClientConnection, Listed> connections = new LinkedHashMap<>();
     private final List<Call> calls = new ArrayList<>();
     private long keyBytes;
-    private double threshold = 1;
+    private double threshold;
 
-    LoopSample(final int maxCalls, final byte @Nullable [] onlyKey, final Collection<ClientConnection> open) {
+    LoopSample(
+            final int maxCalls,
+            final double threshold,
+            final byte @Nullable [] onlyKey,
+            final Collection<ClientConnection> open) {
         this.maxCalls = maxCalls;
+        this.threshold = threshold;
         this.onlyKey = onlyKey;
         this.maxConnections = open.size() + MAX_NEW_CONNECTIONS;
         open.forEach(this::list);
@@ -67,6 +72,15 @@ final class LoopSample {
         final boolean drops = call.priority() >= threshold;
         keyBytes -= drops ? call.key().length : 0;
         return drops;
+    }
+
+    boolean isOfAllKeys() {
+        return onlyKey == null;
+    }
+
+    /** The threshold at which the same load would just fit. A sample that begins with it need not keep and then drop most of its calls. */
+    double fittingThreshold() {
+        return calls.isEmpty() ? 1 : Math.min(1, threshold * THRESHOLD_STEP * maxCalls / calls.size());
     }
 
     /** Ends it. The result may go to another thread. */

@@ -22,6 +22,7 @@ public final class LoopTraffic {
 
     private final List<LoopSample> samples = new ArrayList<>();
     private final ScheduledExecutorService executor;
+    private double nextThreshold = 1;
 
     public LoopTraffic(final ScheduledExecutorService executor) {
         this.executor = executor;
@@ -59,13 +60,16 @@ public final class LoopTraffic {
     }
 
     private LoopSample begin(final int maxCalls, final byte @Nullable [] onlyKey) {
-        final LoopSample sample = new LoopSample(maxCalls, onlyKey, open);
+        final LoopSample sample = new LoopSample(maxCalls, onlyKey == null ? nextThreshold : 1, onlyKey, open);
         samples.add(sample);
         return sample;
     }
 
     private LoopSample.Part end(final LoopSample sample) {
         samples.remove(sample);
+        if (sample.isOfAllKeys()) {
+            nextThreshold = sample.fittingThreshold();
+        }
         return sample.end();
     }
 }
