@@ -45,7 +45,7 @@ public interface ClientListener {
     default void onFailure(final OperationKind operation, final long latencyNs, final QuorateException error) {}
 
     /**
-     * A call took at least the client's {@code slow-call-threshold}, whether or not it succeeded. A batch is reported once, just after its end. A call
+     * A call took at least the client's {@code slow-call-threshold}, whether or not it succeeded. A batch is reported once, just after its end. A single call
      * that the client refuses, or ends because its own threads are stuck, has only its error.
      *
      * @param call where its time went

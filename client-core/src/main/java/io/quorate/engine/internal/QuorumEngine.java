@@ -547,7 +547,7 @@ public final class QuorumEngine implements Engine {
         if (report != null) {
             // As a continuation, since listeners and logs may block, and this thread may be at work for all atomic
             // keys.
-            atomic.complete(List.of(report));
+            atomic.report(batch, report);
         }
     }
 

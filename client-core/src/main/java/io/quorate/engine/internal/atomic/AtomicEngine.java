@@ -138,6 +138,11 @@ public final class AtomicEngine {
                 () -> tasks.forEach(task -> drivers.mailbox.tell(null, Mailbox.TaskKind.CONTINUATION, task)));
     }
 
+    /** Runs user code that belongs to a call which has ended. Any thread may ask, and never runs the code of other callers for it. */
+    public void report(final Object call, final Runnable task) {
+        drivers.mailbox.postAsCaller(call, () -> drivers.mailbox.tell(null, Mailbox.TaskKind.CONTINUATION, task));
+    }
+
     /**
      * Starts an operation.
      *
