@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -60,24 +61,28 @@ final class Watchers implements AutoCloseable {
     /** Ends within {@code time} and the grace. */
     CompletableFuture<Round> sample(final Duration time) {
         final Round round = new Round(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
+        final Map<String, Long> arrivedMs = new ConcurrentHashMap<>();
+        final long startNs = System.nanoTime();
         final List<CompletableFuture<?>> asked = new ArrayList<>();
         members.forEach((name, member) -> {
             if (member instanceof MemberAnswer.Found found) {
-                asked.add(found.calls()
-                        .traffic()
-                        .sample(time, onlyKey, GRACE)
-                        .handle((sample, error) -> error == null
-                                ? round.samples().put(name, sample)
-                                : round.problems()
-                                        .put(
-                                                name,
-                                                String.valueOf(Objects.requireNonNullElse(error.getCause(), error)
-                                                        .getMessage()))));
+                asked.add(found.calls().traffic().sample(time, onlyKey, GRACE).handle((sample, error) -> {
+                    if (error != null) {
+                        return round.problems()
+                                .put(
+                                        name,
+                                        String.valueOf(Objects.requireNonNullElse(error.getCause(), error)
+                                                .getMessage()));
+                    }
+                    arrivedMs.put(name, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
+                    return round.samples().put(name, sample);
+                }));
             } else {
                 round.problems().put(name, ((MemberAnswer.Missing) member).problem());
             }
         });
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenApply(ended -> round);
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+                .thenApply(ended -> round.withoutLate(arrivedMs));
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
@@ -187,6 +188,14 @@ class TallyTest {
         round(calm);
 
         assertEquals(100, round(calm).samples().get("a").calls().size());
+    }
+
+    @Test
+    void shouldLeaveASampleOutWhenItIsOfALaterTime() {
+        final Round round = round(number -> {}).withoutLate(Map.of("a", 1_010L, "b", 1_700L, "c", 1_090L));
+
+        assertEquals(Set.of("a", "c"), round.samples().keySet());
+        assertEquals(Map.of("b", "its sample came 610 ms after the others, and is left out"), round.problems());
     }
 
     @Test

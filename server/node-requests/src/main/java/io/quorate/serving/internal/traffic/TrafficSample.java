@@ -15,7 +15,7 @@ public record TrafficSample(long elapsedNs, double threshold, List<Client> clien
     /** The {@link Call#client} of a connection that is not listed. */
     public static final int UNLISTED = -1;
 
-    /** What a call did with its key. Where replicas differ, the later constant holds. */
+    /** What a call did with its key. Where replicas differ at equal weight, the later constant holds. */
     public enum Use {
         GET,
         WRITE,
