@@ -138,12 +138,11 @@ public final class JobComparison {
                 final RedisShards shards =
                         RedisShards.start(folder, port -> port, isDurable ? SYNCING_REDIS : new String[0]);
                 closer.register(shards::close);
-                final int keys = isDurable && !rounds.equals(Rounds.SMOKE) ? DURABLE_KEYS : PUT_KEYS;
                 final List<ClientJvm> clients = List.of(
-                        keep(closer, new ClientJvm(Client.QUORATE, nodes.url(), keys, Preload.PLAIN_KEYS)),
-                        keep(closer, new ClientJvm(Client.QUORATE_BY_CLOCK, nodes.url(), keys, Preload.NOTHING)),
-                        keep(closer, new ClientJvm(Client.JEDIS, shards.seed(), keys, Preload.PLAIN_KEYS)),
-                        keep(closer, new ClientJvm(Client.LETTUCE, shards.seed(), keys, Preload.NOTHING)));
+                        keep(closer, new ClientJvm(Client.QUORATE, nodes.url(), PUT_KEYS, Preload.PLAIN_KEYS)),
+                        keep(closer, new ClientJvm(Client.QUORATE_BY_CLOCK, nodes.url(), PUT_KEYS, Preload.NOTHING)),
+                        keep(closer, new ClientJvm(Client.JEDIS, shards.seed(), PUT_KEYS, Preload.PLAIN_KEYS)),
+                        keep(closer, new ClientJvm(Client.LETTUCE, shards.seed(), PUT_KEYS, Preload.NOTHING)));
                 final List<Cell<?>> cells = new ArrayList<>(cells(clients, Job.PUT, 1));
                 cells.addAll(cells(clients, Job.PUT, MANY_THREADS));
                 withSection(results, isDurable ? DURABLE_SECTION : SECTION, warmAndMeasure(rounds, cells));
