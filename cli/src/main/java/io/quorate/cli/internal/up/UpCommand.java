@@ -230,7 +230,7 @@ public final class UpCommand implements Callable<Integer> {
             return String.join(" ", command, String.join(" ", nodeOptions())).strip();
         }
         final Path folder = LocalNodes.folderOf(data.toAbsolutePath(), firstPort + all.indexOf(node));
-        return command + " --nodes-on-machine=" + all.size() + " --data " + ShellWord.of(folder);
+        return command + " --data " + ShellWord.of(folder);
     }
 
     private void say(final String line) {

@@ -75,7 +75,7 @@ class ShellHabitsIT {
                     .map(ProcessHandle::pid)
                     .toList();
             Program.signal(Long.parseLong(up.awaitOut("is process (\\d+)").group(1)), "KILL");
-            up.awaitErr("has ended. To start it again: quorate node --listen .* --nodes-on-machine=3 --data ");
+            up.awaitErr("has ended. To start it again: quorate node --listen .* --data ");
             assertFalse(json("ring").get("healthy").getAsBoolean());
             up.signal("TERM");
             assertEquals(ExitCode.OK, up.end().exitCode());
