@@ -30,22 +30,24 @@ public class WaitingCaller {
         REFUSED
     }
 
-    private AdmissionState admissionState = AdmissionState.FIRST;
+    private static final AdmissionState[] STATES = AdmissionState.values();
 
-    /** An int, which fits into the padding of most callers. */
-    private int waitedMs;
+    // Together these take no more than one reference, since every call allocates a caller.
+    private byte admissionState;
+    private char waitedMs;
 
     public final AdmissionState admissionState() {
-        return admissionState;
+        return STATES[admissionState];
     }
 
+    @SuppressWarnings("EnumOrdinal") // it never leaves this object
     public final void admissionState(final AdmissionState next) {
-        admissionState = next;
+        admissionState = (byte) next.ordinal();
     }
 
-    /** Adds to the time that it has waited for capacity, before its operation began. */
+    /** Adds to the time that it has waited for capacity, before its operation began. It counts up to 65 s. */
     public final void noteWait(final long ns) {
-        waitedMs += (int) TimeUnit.NANOSECONDS.toMillis(ns);
+        waitedMs = (char) Math.min(Character.MAX_VALUE, waitedMs + Math.max(0, TimeUnit.NANOSECONDS.toMillis(ns)));
     }
 
     public static long waitedNsOf(final @Nullable Object attachment) {
@@ -86,8 +88,8 @@ public class WaitingCaller {
 
     /** Defers an operation if its caller can still wait. Otherwise it has to be refused. */
     public static boolean tryDefer(final @Nullable Object attachment) {
-        if (attachment instanceof WaitingCaller caller && caller.admissionState == AdmissionState.FIRST) {
-            caller.admissionState = AdmissionState.DEFERRED;
+        if (attachment instanceof WaitingCaller caller && caller.admissionState() == AdmissionState.FIRST) {
+            caller.admissionState(AdmissionState.DEFERRED);
             return true;
         }
         return false;
