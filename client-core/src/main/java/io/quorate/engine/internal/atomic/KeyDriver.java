@@ -63,6 +63,11 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     /** Its name among the {@link WriteDrivers}, unless it is a get. */
     final WriteDrivers.Key name = new WriteDrivers.Key();
 
+    /** What the last notable phase has told of its time. It is kept here, so that fast phases need no field for it. */
+    private volatile @Nullable SlowPhase slowPhase;
+
+    private record SlowPhase(OpenPhase phase, List<Part> parts) {}
+
     /** Carries the result of a phase into the mailbox. */
     private final class OpenPhase implements PhaseStart.Listener, Runnable {
         private final Phase phase;
@@ -70,7 +75,6 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         private final boolean isRepeat;
         private final @Nullable ReadObserver ofGet = observer;
         private @Nullable PhaseResult result;
-        private List<Part> parts = List.of();
 
         OpenPhase(final Phase phase, final long deadlineNs, final boolean isRepeat) {
             this.phase = phase;
@@ -80,7 +84,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
 
         @Override
         public void onSlow(final List<Part> told) {
-            parts = told;
+            slowPhase = new SlowPhase(this, told);
         }
 
         @Override
@@ -249,7 +253,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
     }
 
     private void onResult(final PhaseResult result, final OpenPhase ended) {
-        times.onPhaseEnd(result, ended.parts, roundTripNs(), nowNs());
+        times.onPhaseEnd(result, takePartsOf(ended), roundTripNs(), nowNs());
         long acceptNs = 0;
         if (result instanceof PhaseResult.Answered answered) {
             acceptNs = permit.acceptNsAfter(answered);
@@ -266,6 +270,15 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         if (acceptNs > 0) {
             shedWritesDueBefore(nowNs() + acceptNs);
         }
+    }
+
+    private List<Part> takePartsOf(final OpenPhase ended) {
+        final SlowPhase told = slowPhase;
+        if (told == null) {
+            return List.of();
+        }
+        slowPhase = null;
+        return told.phase() == ended ? told.parts() : List.of();
     }
 
     /** Their accept would probably end in doubt, and take capacity from others. */

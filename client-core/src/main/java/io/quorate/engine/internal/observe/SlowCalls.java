@@ -27,7 +27,7 @@ public final class SlowCalls {
     private static final long LOG_GAP_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** Calls keep an account from this share of the threshold on, since they may still become slow. */
-    private static final int NOTED_SHARE = 8;
+    private static final int NOTED_SHARE = 4;
 
     private final long thresholdNs;
     private final boolean showsKeys;
