@@ -82,6 +82,7 @@ final class EveryCommandIT {
                     LOAD + "--slo=p50<5s --from=40 --max=40 --probe=1s --settle=1s --confirm=1x1s",
                     QUORUM,
                     "loads: "),
+            new Row("top", "--duration=200ms", ANY, " of \\d nodes"),
             new Row("doctor", "--hiccup=1ms", Situation.FOREIGN_CLUSTER_AT_THE_NAMES, "node +localhost"),
             new Row(
                     "cluster restore",
@@ -178,7 +179,7 @@ final class EveryCommandIT {
 
             for (final Row row :
                     Stream.concat(ON_BOTH.stream(), ON_NODES.stream()).toList()) {
-                if (row.command().matches("ring|put|get|export|cluster (reset-clock|repair|add|remove)")) {
+                if (row.command().matches("ring|top|put|get|export|cluster (reset-clock|repair|add|remove)")) {
                     check(row, Situation.FOREIGN_CLUSTER_AT_THE_NAMES);
                 }
             }
