@@ -37,10 +37,10 @@ public final class JobComparison {
 
     private static final int CALLBACKS_IN_FLIGHT = 128;
     private static final int KEYS = 100_000;
-    private static final int DURABLE_KEYS = 400_000;
+    static final int DURABLE_KEYS = 400_000;
     private static final int PUT_KEYS = 10_000;
     private static final String[] SYNCING_REDIS = {"--appendonly", "yes", "--appendfsync", "always"};
-    private static final int FEW_KEYS = 1_000;
+    static final int FEW_KEYS = 1_000;
 
     /** With their names and values, they take ten times {@link #COLD_MIB}. */
     private static final int COLD_KEYS = 800_000;
@@ -138,11 +138,12 @@ public final class JobComparison {
                 final RedisShards shards =
                         RedisShards.start(folder, port -> port, isDurable ? SYNCING_REDIS : new String[0]);
                 closer.register(shards::close);
+                final int keys = isDurable && !rounds.equals(Rounds.SMOKE) ? DURABLE_KEYS : PUT_KEYS;
                 final List<ClientJvm> clients = List.of(
-                        keep(closer, new ClientJvm(Client.QUORATE, nodes.url(), PUT_KEYS, Preload.PLAIN_KEYS)),
-                        keep(closer, new ClientJvm(Client.QUORATE_BY_CLOCK, nodes.url(), PUT_KEYS, Preload.NOTHING)),
-                        keep(closer, new ClientJvm(Client.JEDIS, shards.seed(), PUT_KEYS, Preload.PLAIN_KEYS)),
-                        keep(closer, new ClientJvm(Client.LETTUCE, shards.seed(), PUT_KEYS, Preload.NOTHING)));
+                        keep(closer, new ClientJvm(Client.QUORATE, nodes.url(), keys, Preload.PLAIN_KEYS)),
+                        keep(closer, new ClientJvm(Client.QUORATE_BY_CLOCK, nodes.url(), keys, Preload.NOTHING)),
+                        keep(closer, new ClientJvm(Client.JEDIS, shards.seed(), keys, Preload.PLAIN_KEYS)),
+                        keep(closer, new ClientJvm(Client.LETTUCE, shards.seed(), keys, Preload.NOTHING)));
                 final List<Cell<?>> cells = new ArrayList<>(cells(clients, Job.PUT, 1));
                 cells.addAll(cells(clients, Job.PUT, MANY_THREADS));
                 withSection(results, isDurable ? DURABLE_SECTION : SECTION, warmAndMeasure(rounds, cells));

@@ -23,7 +23,7 @@ public final class QuorumComparison {
     private static final String CLIENT = "quorate.bench.client";
     private static final String ADDRESS = "quorate.bench.address";
     private static final String FAILED = "failed";
-    private static final int KEYS = 10_000;
+    private static final String KEYS = "quorate.bench.keys";
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration WARM_UP_STEP = Duration.ofSeconds(2);
 
@@ -36,6 +36,7 @@ public final class QuorumComparison {
      */
     public static Results measure(final Program program, final Rounds rounds, final Path cassandra)
             throws IOException, InterruptedException {
+        final int keyCount = rounds.equals(Rounds.SMOKE) ? JobComparison.FEW_KEYS : JobComparison.DURABLE_KEYS;
         final Path folder = Files.createDirectory(program.newPath("servers"));
         try (QuorateNodes nodes = QuorateNodes.startDurable(program, folder);
                 ServerGroup ring = QuorumServers.cassandra(cassandra, folder);
@@ -50,7 +51,10 @@ public final class QuorumComparison {
                             case ZOOKEEPER -> String.join(",", ensemble.addresses());
                         };
                 final ChildJvm jvm = ChildJvm.start(
-                        List.of("-D" + CLIENT + "=" + client, "-D" + ADDRESS + "=" + address),
+                        List.of(
+                                "-D" + CLIENT + "=" + client,
+                                "-D" + ADDRESS + "=" + address,
+                                "-D" + KEYS + "=" + keyCount),
                         System.getProperty("java.class.path"),
                         QuorumComparison.class);
                 clients.register(jvm::close);
@@ -87,7 +91,7 @@ public final class QuorumComparison {
         Logs.onlyWarnings();
         try (QuorumStore store =
                 QuorumClient.valueOf(System.getProperty(CLIENT)).connect(System.getProperty(ADDRESS))) {
-            final QuorumInputs inputs = new QuorumInputs(store, KEYS);
+            final QuorumInputs inputs = new QuorumInputs(store, Integer.getInteger(KEYS));
             ChildJvm.serve(request -> answer(inputs, request));
         }
     }
