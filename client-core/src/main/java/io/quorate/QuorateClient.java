@@ -48,8 +48,8 @@ import java.util.stream.Stream;
  * while they wait, so virtual threads are not pinned. On a thread that the client itself needs they throw {@link IllegalStateException}. An
  * interrupt ends a blocking call with {@link io.quorate.error.OperationCancelledException} and leaves the thread interrupted.
  *
- * <p><b>Units.</b> A client from a URL takes any bytes: keys up to 256, values up to 1 MiB. One from {@link #builder()} takes printable ASCII:
- * keys up to 128 bytes, values up to 2048. Either can have another {@linkplain QuorateClientBuilder#policy policy}.
+ * <p><b>Units.</b> Keys are any 1 to 256 bytes, and values up to 1 MiB, unless the client has another
+ * {@linkplain QuorateClientBuilder#policy policy}.
  *
  * <p><b>Allocation.</b> A blocking get, put or delete allocates its result and one object
  * of at most 64 bytes.
@@ -129,8 +129,7 @@ public final class QuorateClient implements AutoCloseable {
      *   <li>Write durations as {@code 500ms} or {@code 2s}, and sizes as {@code 64MiB}. Percent-encode {@code % & #} and the at sign in values.
      * </ul>
      *
-     * <p>Unless they are set, the client takes N, hash, virtual nodes and {@code LINEARIZABLE} from the cluster, R and W are a majority of N, and
-     * keys and values may be any bytes.
+     * <p>Unless they are set, the client takes N, hash, virtual nodes and {@code LINEARIZABLE} from the cluster, and R and W are a majority of N.
      *
      * @param url for example {@code quorate://a:7001,b:7001?timeout=500ms&tls-ca=ca.pem}
      * @return a builder with the URL's options, which further calls override

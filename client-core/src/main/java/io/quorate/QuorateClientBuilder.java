@@ -20,6 +20,7 @@ import io.quorate.transport.internal.Introduction;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.UrlSecurity;
 import io.quorate.validation.KeyValuePolicy;
+import io.quorate.validation.internal.DefaultPolicy;
 import io.quorate.validation.internal.OptionChecks;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -84,7 +85,7 @@ public final class QuorateClientBuilder {
     private @Nullable WriteOrder writeOrder;
     private KeyHash keyHash = KeyHash.XXH3_64;
     private int vnodesPerWeight = RingConfig.DEFAULT_VNODES_PER_WEIGHT;
-    private KeyValuePolicy policy = KeyValuePolicy.original();
+    private KeyValuePolicy policy = DefaultPolicy.WITHOUT_URL;
 
     private ReadFanOut readFanOut = READS.fanOut();
     private String zone = READS.zone();
@@ -351,7 +352,8 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets which keys and values are valid. Default: {@link KeyValuePolicy#original()}.
+     * Sets which keys and values are valid. Default: any bytes, in keys of up to 256 bytes and values of up to 1 MiB. Without a URL,
+     * {@link KeyValuePolicy#original()} also applies on servers of the {@code kvstore} contract.
      *
      * @param newPolicy applied before anything is sent
      * @return this

@@ -8,6 +8,7 @@ import io.quorate.ring.KeyHash;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.Parameter;
 import io.quorate.validation.KeyValuePolicy;
+import io.quorate.validation.internal.DefaultPolicy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,10 +21,6 @@ import java.util.Objects;
 /** Sets a builder's options from the parameters of a URL. Those of the transport are left to its provider. */
 final class UrlOptions {
 
-    /** What nodes and Redis servers accept by default. */
-    private static final int MAX_KEY_BYTES = 256;
-
-    private static final int MAX_VALUE_BYTES = 1 << 20;
     private static final int MAX_KEY_FILE_BYTES = 1 << 10;
     private static final EngineConfig.Timing TIMING = EngineConfig.Timing.DEFAULT;
 
@@ -90,7 +87,8 @@ final class UrlOptions {
         final Integer valueBytes = url.get(Parameter.MAX_VALUE_BYTES, Integer.class);
         if (!Boolean.FALSE.equals(url.get(Parameter.BINARY, Boolean.class))) {
             return KeyValuePolicy.binary(
-                    keyBytes == null ? MAX_KEY_BYTES : keyBytes, valueBytes == null ? MAX_VALUE_BYTES : valueBytes);
+                    keyBytes == null ? DefaultPolicy.ANY_BYTES.maxKeyBytes() : keyBytes,
+                    valueBytes == null ? DefaultPolicy.ANY_BYTES.maxValueBytes() : valueBytes);
         }
         if (keyBytes != null || valueBytes != null) {
             throw new IllegalArgumentException(

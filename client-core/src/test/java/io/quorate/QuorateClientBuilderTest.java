@@ -15,6 +15,7 @@ import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
 import io.quorate.validation.KeyValuePolicy;
+import io.quorate.validation.internal.DefaultPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +40,7 @@ class QuorateClientBuilderTest {
         assertEquals(2, engine.readQuorum());
         assertEquals(2, engine.writeQuorum());
         assertEquals(Consistency.QUORUM, engine.consistency());
-        assertSame(KeyValuePolicy.original(), engine.policy());
+        assertSame(DefaultPolicy.WITHOUT_URL, engine.policy());
         assertEquals(EngineConfig.Timing.DEFAULT, engine.timing());
         assertEquals(EngineConfig.Limits.DEFAULT, engine.limits());
         assertEquals(5_000_000_000L, engine.timing().dialTimeoutNs());
@@ -187,8 +188,8 @@ class QuorateClientBuilderTest {
                 mistake(b -> b.maxInFlight(0), "maxInFlight=0 must be 1 to 500000"),
                 mistake(b -> b.maxInFlightBytes(0), "maxInFlightBytes=0 must be 1 to"),
                 mistake(
-                        b -> b.maxInFlightBytes(2_175),
-                        "policy.maxKeyBytes + policy.maxValueBytes=2176 > maxInFlightBytes=2175"),
+                        b -> b.maxInFlightBytes(1_048_831),
+                        "policy.maxKeyBytes + policy.maxValueBytes=1048832 > maxInFlightBytes=1048831"),
                 mistake(b -> b.maxLingering(0), "maxLingering=0 must be 1 to 250000"),
                 mistake(b -> b.maxPendingRepairs(-1), "maxPendingRepairs=-1 must be 0 to 1000000"),
                 mistake(b -> b.repairsPerSecond(0), "repairsPerSecond=0 must be 1 to 1000000"),

@@ -23,7 +23,7 @@ public interface KeyValuePolicy {
     int BINARY_MAX_VALUE_BYTES = 64 * 1024 * 1024;
 
     /**
-     * The default policy, with the rules of the original client. Keys have 1 to 128 bytes and values 0 to 2048, all printable ASCII (0x20 to
+     * The rules of the original client of the {@code kvstore} contract. Keys have 1 to 128 bytes and values 0 to 2048, all printable ASCII (0x20 to
      * 0x7e, so no line breaks). Keys must not contain square brackets. Values must not be uuencoded, that is, start with {@code begin}, a space,
      * three or four octal digits, a space and a name.
      *

@@ -4,6 +4,7 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.transport.Transport;
 import io.quorate.validation.KeyValuePolicy;
+import io.quorate.validation.internal.DefaultPolicy;
 import java.util.Arrays;
 import java.util.List;
 
@@ -23,7 +24,7 @@ public final class Values {
 
     /** {@return the builder, set to take values of that length} It keeps the default policy if that admits them. */
     public static QuorateClientBuilder admitting(final int bytes, final QuorateClientBuilder builder) {
-        return bytes <= KeyValuePolicy.ORIGINAL_MAX_VALUE_BYTES
+        return bytes <= DefaultPolicy.ANY_BYTES.maxValueBytes()
                 ? builder
                 : builder.policy(KeyValuePolicy.binary(MAX_KEY_BYTES, bytes));
     }

@@ -128,7 +128,7 @@ class QuorateMetricsTest {
             client.get("key" + i);
         }
         client.delete("key1");
-        assertThrows(ValidationException.class, () -> client.put("[", "refused"));
+        assertThrows(ValidationException.class, () -> client.put("", "refused"));
     }
 
     private static void assertLatency(

@@ -58,7 +58,7 @@ class QuorateTracingTest {
                     Scope scope = caller.makeCurrent()) {
                 nodes = new TreeSet<>(cluster.addresses());
                 client.put("k", "v");
-                assertThrows(ValidationException.class, () -> client.get("["));
+                assertThrows(ValidationException.class, () -> client.get(""));
             }
 
             final SpanData put = only("put");

@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Message;
 import io.grpc.Status;
+import io.quorate.QuorateClient;
+import io.quorate.error.BatchFailedException;
+import io.quorate.error.ValidationException;
 import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
 import io.quorate.testkit.TestRequest;
@@ -20,8 +24,11 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.client.LegacyProbe;
 import io.quorate.version.Version;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +57,27 @@ class OlderServersTest {
                 GrpcTransportOptions.builder().legacyServers(legacy).build());
         opened.add(transport);
         return new Wire(transport, server.address());
+    }
+
+    @Test
+    void shouldKeepTheOriginalRulesWhenABuilderHasNoUrl() {
+        final List<String> seeds = Stream.generate(
+                        () -> server(OlderServer.Kind.HONOURING).address())
+                .limit(3)
+                .toList();
+        try (QuorateClient client = QuorateClient.builder()
+                .seeds(seeds)
+                .transport(GrpcTransport.create())
+                .requestTimeout(Duration.ofSeconds(30))
+                .connect()) {
+            client.put("name", "Ada");
+
+            assertThrows(ValidationException.class, () -> client.put("name", "Zoë"));
+            assertThrows(ValidationException.class, () -> client.put("name", "x".repeat(3_000)));
+            assertThrows(ValidationException.class, () -> client.get("a[0]"));
+            assertThrows(BatchFailedException.class, () -> client.putAll(Map.of("name", "Zoë", "other", "v")));
+            assertEquals("Ada", client.get("name").text());
+        }
     }
 
     @Test

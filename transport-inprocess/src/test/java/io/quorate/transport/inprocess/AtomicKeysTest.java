@@ -29,7 +29,7 @@ import io.quorate.ring.RingConfig;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
-import io.quorate.validation.KeyValuePolicy;
+import io.quorate.validation.internal.DefaultPolicy;
 import io.quorate.version.Version;
 import java.time.Duration;
 import java.time.Instant;
@@ -218,8 +218,9 @@ final class AtomicKeysTest {
                         () -> keys.update("key", text -> {
                             throw own;
                         })));
-        assertThrows(ValidationException.class, () -> keys.update("key", text -> "line\nbreak"));
-        assertThrows(ValidationException.class, () -> keys.put("key", "line\nbreak"));
+        final String tooLong = "v".repeat((1 << 20) + 1);
+        assertThrows(ValidationException.class, () -> keys.update("key", text -> tooLong));
+        assertThrows(ValidationException.class, () -> keys.put("key", tooLong));
         assertThrows(ValidationException.class, () -> keys.increment("key", 1));
         assertThrows(ValidationException.class, () -> keys.increment("full", 1));
         assertThrows(
@@ -497,7 +498,7 @@ final class AtomicKeysTest {
 
     @Test
     void shouldKeepTheNameTakenWhenALeaseIsClosedBeforeItsMinimumHold() {
-        final String longest = "n".repeat(KeyValuePolicy.ORIGINAL_MAX_KEY_BYTES);
+        final String longest = "n".repeat(DefaultPolicy.ANY_BYTES.maxKeyBytes());
         keys.acquire(longest, PATIENT, Duration.ZERO, HOUR).orElseThrow().close();
         nodeClock.aheadMs().set(HOUR.toMillis() / 2);
         assertEquals(Optional.empty(), keys.acquire(longest, PATIENT, Duration.ofMillis(50)));

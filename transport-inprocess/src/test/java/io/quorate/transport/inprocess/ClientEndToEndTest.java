@@ -122,11 +122,11 @@ class ClientEndToEndTest {
     @Test
     void shouldAnswerPerKeyOfABatch() {
         final Map<String, KeyResult<PutResult>> puts = KeyResult.mapOf(
-                assertThrows(BatchFailedException.class, () -> client.putAll(Map.of("a", "1", "b", "2", "[", "3"))),
+                assertThrows(BatchFailedException.class, () -> client.putAll(Map.of("a", "1", "b", "2", "", "3"))),
                 PutResult.class);
         assertTrue(puts.get("a").isOk());
         assertTrue(puts.get("b").isOk());
-        assertInstanceOf(ValidationException.class, puts.get("[").error());
+        assertInstanceOf(ValidationException.class, puts.get("").error());
         final Map<String, KeyResult<GetResult>> gets = client.getAll(List.of("a", "b", "c"));
         assertEquals("1", gets.get("a").orElseThrow().text());
         assertEquals("2", gets.get("b").orElseThrow().text());

@@ -12,6 +12,7 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.Capabilities;
 import io.quorate.validation.KeyValuePolicy;
+import io.quorate.validation.internal.DefaultPolicy;
 import io.quorate.validation.internal.KeyText;
 import org.jspecify.annotations.Nullable;
 
@@ -40,14 +41,28 @@ public final class Admission {
             final byte[] value,
             final int valueOffset,
             final int valueLength) {
-        String problem = policy.validateKey(key, keyOffset, keyLength);
-        if (problem == null && operation == OperationCodes.PUT) {
-            problem = policy.validateValue(value, valueOffset, valueLength);
-        }
-        if (problem != null) {
-            return new ValidationException(problem, ErrorDetails.PERMANENT);
+        final QuorateException broken =
+                brokenRule(policy, operation, key, keyOffset, keyLength, value, valueOffset, valueLength);
+        if (broken != null) {
+            return broken;
         }
         return operation == OperationCodes.GET || isPurge ? null : reserved(key, keyOffset, keyLength);
+    }
+
+    private static @Nullable QuorateException brokenRule(
+            final KeyValuePolicy rules,
+            final byte operation,
+            final byte[] key,
+            final int keyOffset,
+            final int keyLength,
+            final byte[] value,
+            final int valueOffset,
+            final int valueLength) {
+        String problem = rules.validateKey(key, keyOffset, keyLength);
+        if (problem == null && operation == OperationCodes.PUT) {
+            problem = rules.validateValue(value, valueOffset, valueLength);
+        }
+        return problem == null ? null : new ValidationException(problem, ErrorDetails.PERMANENT);
     }
 
     @Nullable
@@ -98,9 +113,14 @@ public final class Admission {
         if (operation == OperationCodes.DELETE && !Capabilities.has(common, Capabilities.TOMBSTONE)) {
             return unsupported("deletes", describe(operation, key, keyOffset, keyLength));
         }
-        if (!policy.requiresText()
-                && !Capabilities.has(common, Capabilities.BINARY)
-                && !(Utf8.isValid(key, keyOffset, keyLength) && Utf8.isValid(value, valueOffset, valueLength))) {
+        if (Capabilities.has(common, Capabilities.BINARY)) {
+            return null;
+        }
+        final KeyValuePolicy rules = DefaultPolicy.onOlderServers(policy);
+        if (rules.requiresText()) {
+            return brokenRule(rules, operation, key, keyOffset, keyLength, value, valueOffset, valueLength);
+        }
+        if (!(Utf8.isValid(key, keyOffset, keyLength) && Utf8.isValid(value, valueOffset, valueLength))) {
             return unsupported("keys and values that are not UTF-8", describe(operation, key, keyOffset, keyLength));
         }
         return null;
