@@ -79,7 +79,7 @@
   </modules>
 
   <properties>
-    <!-- Existing builds depend on this default. A release sets its own: see docs/releasing.md. -->
+    <!-- Existing builds depend on this default. A release sets its own: see docs/internals/releasing.md. -->
     <revision>0.1.0-SNAPSHOT</revision>
     <!-- Where the project lives. packaging/dist/release sets both. -->
     <quorate.home/>
@@ -1064,7 +1064,7 @@
       </properties>
     </profile>
 
-    <!-- What a release has in addition to the normal build; see docs/releasing.md. -->
+    <!-- What a release has in addition to the normal build; see docs/internals/releasing.md. -->
     <profile>
       <id>release</id>
       <modules>
@@ -1155,7 +1155,7 @@
       </build>
     </profile>
 
-    <!-- The program as a container image; see docs/kubernetes.md. -->
+    <!-- The program as a container image; see docs/containers.md. -->
     <profile>
       <id>image</id>
       <modules>

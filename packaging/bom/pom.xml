@@ -35,7 +35,7 @@
   </scm>
 
   <properties>
-    <!-- Existing builds depend on this default. A release sets its own: see docs/releasing.md. -->
+    <!-- Existing builds depend on this default. A release sets its own: see docs/internals/releasing.md. -->
     <revision>0.1.0-SNAPSHOT</revision>
     <quorate.home/>
     <quorate.scm/>

@@ -42,7 +42,7 @@ import javassist.NotFoundException;
 public final class ApiCheck {
 
     /** This page explains the inside to contributors, and so promises nothing. */
-    private static final Path PAGE_OF_INTERNALS = Path.of("docs", "architecture.md");
+    private static final String PAGE_OF_INTERNALS = "architecture.md";
 
     private static final Pattern CODE_IN_MARKDOWN = Pattern.compile("(?s)```(java|kotlin).*?```|`[^`\n]+`");
     private static final Pattern TYPE_NAME = Pattern.compile("\\b[A-Z]\\w+");
@@ -224,7 +224,7 @@ public final class ApiCheck {
             try (Stream<Path> files = Files.walk(root.resolve(start))) {
                 for (final Path file : files.toList()) {
                     final Path page = root.relativize(file);
-                    if (page.toString().endsWith(".md") && !page.equals(PAGE_OF_INTERNALS)) {
+                    if (page.toString().endsWith(".md") && !page.endsWith(PAGE_OF_INTERNALS)) {
                         CODE_IN_MARKDOWN.matcher(Files.readString(file)).results().forEach(found -> code.append(found.group()));
                     } else if (page.toString().endsWith(".java")) {
                         Files.readString(file).lines().filter(line -> line.startsWith("import ")).forEach(code::append);

@@ -35,12 +35,12 @@ def name_of(page: Path) -> str:
 
 def sidebar() -> str:
     """The pages in the order of the manual's own list. Sphinx fails on a page that is in no section."""
-    introduction, *parts = CONTENTS.read_text(encoding="utf-8").split("\n## ")
+    _, *parts = CONTENTS.read_text(encoding="utf-8").split("\n## ")
     sections: dict[str, list[str]] = {}
-    for part in ["Start\n" + introduction, *parts]:
+    for part in parts:
         sections[part.partition("\n")[0]] = [name_of(CONTENTS.parent / target) for _, target in LINK.findall(part)]
     sections["Samples"] = sorted(map(name_of, ROOT.glob("samples/*/README.md")))
-    sections["Reference"] = [JAVADOC_PAGE, "CHANGELOG", "SECURITY", name_of(CONTENTS)]
+    sections["Project"] = [JAVADOC_PAGE, "CHANGELOG", "SECURITY", name_of(CONTENTS)]
     return "".join(
         "\n".join(["\n```{toctree}", ":hidden:", f":caption: {title}", "", *pages, "```\n"]) for title, pages in sections.items()
     )

@@ -1,6 +1,6 @@
 # Writes the first members of a cluster to etcd, so that they can change under load later: kubectl apply -f members.yaml
 #
-# Needs an etcd at etcd:2379, and in nodes.yaml --ring=etcd://etcd:2379/quorate instead of --peers; see docs/kubernetes.md.
+# Needs an etcd at etcd:2379, and in nodes.yaml --ring=etcd://etcd:2379/quorate instead of --peers; see docs/containers.md.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,6 +1,6 @@
 # Three nodes that keep their data, for clients inside the cluster: kubectl apply -f nodes.yaml
 #
-# To change the number of nodes later without downtime, keep the members in etcd; see docs/kubernetes.md.
+# To change the number of nodes later without downtime, keep the members in etcd; see docs/containers.md.
 apiVersion: v1
 kind: Service
 metadata:
@@ -72,7 +72,7 @@ spec:
             - --peers=quorate-0.quorate:7000,quorate-1.quorate:7000,quorate-2.quorate:7000
             - --data=/data/store
             - --metrics-listen=0.0.0.0:9464
-            # Whoever reaches the port can read and write. docs/kubernetes.md shows how to use TLS instead.
+            # Whoever reaches the port can read and write. docs/containers.md shows how to use TLS instead.
             - --insecure-plaintext
           ports:
             - {name: grpc, containerPort: 7000}
@@ -87,7 +87,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 6
           # A pod returns at a new address. It counts as ready, and the next one may go, only when every client has found it.
-          # minReadySeconds cannot do this: rollouts of Parallel pods and evictions ignore it. See docs/kubernetes.md.
+          # minReadySeconds cannot do this: rollouts of Parallel pods and evictions ignore it. See docs/containers.md.
           readinessProbe:
             httpGet: {path: /readyz, port: metrics}
             initialDelaySeconds: 65

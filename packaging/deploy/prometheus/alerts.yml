@@ -48,13 +48,13 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.node }} hangs or has failed"
-          description: "Stop no other node: keys would lose their quorum. Check its disk. 'quorate ring' names the next step: see docs/storage.md."
+          description: "Stop no other node: keys would lose their quorum. Check its disk. 'quorate ring' names the next step: see docs/recovery.md."
       - alert: QuorateNodeDamaged
         expr: quorate_node_damaged == 1
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.node }} cannot read some of its keys"
-          description: "Stop no other node. 'quorate ring' names the next step: see docs/storage.md."
+          description: "Stop no other node. 'quorate ring' names the next step: see docs/recovery.md."
       # The node has itself waited for a quarter of an hour. It does not count peers that are down, which have their own alert.
       - alert: QuorateNodeBehind
         expr: quorate_node_behind == 1
@@ -112,14 +112,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The clock of {{ $labels.node }} is {{ $value | humanizeDuration }} off the other members'"
-          description: "From 10 s on, writes are refused. Correct the clock: see docs/mistakes.md."
+          description: "From 10 s on, writes are refused. Correct the clock: see docs/recovery.md."
       - alert: QuorateClockSetBack
         expr: quorate_node_floor_lead_seconds > 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.node }} refuses all atomic writes for another {{ $value | humanizeDuration }}"
-          description: "Its clock was set back. 'quorate ring' names the step: see docs/mistakes.md."
+          description: "Its clock was set back. 'quorate ring' names the step: see docs/recovery.md."
       # Writes also count by themselves, or many reads from memory would hide a slow disk.
       - alert: QuorateNodeSlow
         expr: >

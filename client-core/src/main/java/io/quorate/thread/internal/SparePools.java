@@ -1,7 +1,7 @@
 package io.quorate.thread.internal;
 
 /**
- * All spare threads of a client: at most 128, as docs/client-reference.md states. They are in separate pools, so that continuations
+ * All spare threads of a client: at most 128, as docs/options.md states. They are in separate pools, so that continuations
  * that block cannot take the threads that blocking calls and leases need.
  *
  * @param callbacks for continuations, callbacks and listeners

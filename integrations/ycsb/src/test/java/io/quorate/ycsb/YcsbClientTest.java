@@ -31,7 +31,7 @@ class YcsbClientTest {
     @Test
     void shouldVerifyEveryReadWhenItRunsTheWorkloadsOfTheManual() throws Exception {
         final List<String> workloads = Pattern.compile("(?m)^- [A-F]: `(.*)`")
-                .matcher(Files.readString(Path.of("../../docs/ycsb.md")))
+                .matcher(Files.readString(Path.of("../../docs/workloads.md")))
                 .results()
                 .map(row -> row.group(1))
                 .toList();

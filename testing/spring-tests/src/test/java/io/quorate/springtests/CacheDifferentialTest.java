@@ -225,7 +225,7 @@ class CacheDifferentialTest {
             assertThrows(RuntimeException.class, () -> cache.put(7, new Object()));
             assertEquals(cache.equals(redis), cache.get(7) != null);
         }
-        final String manual = Files.readString(Path.of("../../docs/spring-from-redis.md"));
+        final String manual = Files.readString(Path.of("../../docs/spring-reference.md"));
         Stream.of(
                         "keys of different types",
                         "equal maps or sets",

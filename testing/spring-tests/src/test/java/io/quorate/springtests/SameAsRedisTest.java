@@ -155,7 +155,7 @@ class SameAsRedisTest {
             throws IOException {
         assertEquals(ofRedis, answers(REDIS, requests));
         assertEquals(ofQuorate, answers(QUORATE, requests));
-        assertTrue(Files.readString(Path.of("../../docs/spring-from-redis.md")).contains("| " + words), words);
+        assertTrue(Files.readString(Path.of("../../docs/spring-reference.md")).contains("| " + words), words);
     }
 
     @Test

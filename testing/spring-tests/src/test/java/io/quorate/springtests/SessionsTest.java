@@ -99,7 +99,7 @@ class SessionsTest {
             final String answers = answers(shop, requests);
             assertTrue(answers.endsWith(end), answers);
         });
-        assertTrue(Files.readString(Path.of("../../docs/spring-boot.md")).contains(words), words);
+        assertTrue(Files.readString(Path.of("../../docs/spring-reference.md")).contains(words), words);
     }
 
     @Test

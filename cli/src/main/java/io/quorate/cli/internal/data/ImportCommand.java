@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
             "  quorate import --target quorate://127.0.0.1:7001 users.jsonl.gz",
             "",
             "Keys that have a value keep it, so an import can be repeated after an interruption. At a bad line, or if the export was cut off, it"
-                    + " says what it has written and exits with 2. See docs/data.md."
+                    + " says what it has written and exits with 2. See docs/backup.md."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class ImportCommand implements Callable<Integer> {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 abstract class ListingCommand implements Callable<Integer> {
     static final String NOTE =
             "It reads every key by quorum, whatever the prefix, and exits with 0 only if the output is complete. It"
-                    + " needs the permission to list, or on Redis the permissions of 'quorate redis'. See docs/data.md.";
+                    + " needs the permission to list, or on Redis the permissions of 'quorate redis'. See docs/backup.md.";
 
     @Mixin
     private TargetOptions target;

@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
             "Example:",
             "  quorate atomic shorten-ttl --target quorate://127.0.0.1:7001 --prefix code/ --by 24h --yes",
             "",
-            "Correct the clocks first. It needs the permissions of 'quorate keys'. See docs/mistakes.md."
+            "Correct the clocks first. It needs the permissions of 'quorate keys'. See docs/recovery.md."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class ShortenTtlCommand implements Callable<Integer> {

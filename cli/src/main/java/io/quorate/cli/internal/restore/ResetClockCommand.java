@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
             "Example:",
             "  quorate cluster reset-clock --target quorate://127.0.0.1:7001 --yes",
             "",
-            "See docs/mistakes.md."
+            "See docs/recovery.md."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class ResetClockCommand implements Callable<Integer> {

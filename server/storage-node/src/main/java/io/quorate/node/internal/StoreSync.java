@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives a storage node its vote: at once if its store has all its data, otherwise after it has pulled what it lacks
  * from the other replicas. While the node votes, it also moves keys when members change, runs anti-entropy repairs and
- * purges tombstones. The protocol is in {@code docs/sync-before-vote.md}.
+ * purges tombstones. The protocol is in {@code docs/internals/sync-before-vote.md}.
  *
  * <p>Create it before the node is served, and {@link #start} it afterwards, because its peers call the node too.
  *

@@ -16,16 +16,16 @@ final class Damages {
 
     private static final String DAMAGE =
             "some of its keys cannot be read. Once 'quorate ring' lets you stop this node, start it with an empty"
-                    + " directory, and it gets its keys from the other replicas: see docs/storage.md";
+                    + " directory, and it gets its keys from the other replicas: see docs/recovery.md";
 
     /** The fault may have passed, as after a short outage of a network volume. A start reads all keys, and so tells. */
     private static final String FAILED_READ =
             "its disk has failed a read. Check the disk, and restart this node. If it reports that once more, replace"
-                    + " the disk: see docs/storage.md";
+                    + " the disk: see docs/recovery.md";
 
     private static final String LOST_FILE =
             "put the file back. Otherwise, once 'quorate ring' lets you stop this node, start it with an empty"
-                    + " directory, and it gets its keys from the other replicas: see docs/storage.md";
+                    + " directory, and it gets its keys from the other replicas: see docs/recovery.md";
 
     private final Database database;
     private final DamageMark mark;

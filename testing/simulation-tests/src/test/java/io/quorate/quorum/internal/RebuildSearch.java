@@ -9,7 +9,7 @@ import java.util.List;
  * Goes through every order in which one replica loses its store and gets it back while a few operations on one key are under way: at most one put,
  * and gets.
  *
- * <p>The operations are the real machines. The rest is the protocol of {@code docs/sync-before-vote.md} in a few lines: a new store fences the
+ * <p>The operations are the real machines. The rest is the protocol of {@code docs/internals/sync-before-vote.md} in a few lines: a new store fences the
  * other replicas, takes stores, pulls from them, and votes. Requests carry the number that their operation knows of the replica.
  */
 final class RebuildSearch {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Times a cluster beside one with a tenth of its keys, and prints the rows of comparisons/studies.md. {@code testing/long-suite growth} runs it. */
+/** Times a cluster beside one with a tenth of its keys, and prints the times per key. {@code testing/long-suite growth} runs it. */
 @Tag("idle")
 @Timeout(3_600)
 class GrowthIT {

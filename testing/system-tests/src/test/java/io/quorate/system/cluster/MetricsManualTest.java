@@ -53,7 +53,7 @@ class MetricsManualTest {
                 # Metrics
 
                 Every metric that nodes, clients and loads publish, by its Prometheus name. This page is generated from the program.
-                [Observability](observability.md) explains how to get them.
+                [Monitoring](observability.md) explains how to get them.
 
                 A summary or histogram has a `_count` and a `_sum`, a histogram `_bucket` as well. Every node also publishes
                 Micrometer's metrics of its JVM: `jvm_*`, `process_*` and `system_*`.

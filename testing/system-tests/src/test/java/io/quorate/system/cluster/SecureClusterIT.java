@@ -65,7 +65,7 @@ class SecureClusterIT {
         assertTrue(result.err().contains(reason), result.err());
     }
 
-    /** The nodes get the arguments that docs/kubernetes.md gives them, and the files of the secret. */
+    /** The nodes get the arguments that docs/containers.md gives them, and the files of the secret. */
     @Test
     void shouldVoteAndServeWhenTheManualOfKubernetesIsFollowed() throws Exception {
         final Path made = temp.resolve("certs");
@@ -75,7 +75,7 @@ class SecureClusterIT {
         Files.copy(made.resolve("ca.crt"), secret.resolve("ca.crt"));
         Files.copy(made.resolve("127.0.0.1.crt"), secret.resolve("tls.crt"));
         Files.copy(made.resolve("127.0.0.1.key"), secret.resolve("tls.key"));
-        final String[] arguments = Files.readString(Project.file("docs/kubernetes.md"))
+        final String[] arguments = Files.readString(Project.file("docs/containers.md"))
                 .lines()
                 .filter(line -> line.startsWith("- --tls-"))
                 .map(line -> line.substring(2).replace("=/tls/", "=" + secret + "/"))

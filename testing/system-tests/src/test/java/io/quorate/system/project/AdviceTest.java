@@ -23,17 +23,20 @@ class AdviceTest {
     private static final Pattern PARAMETER = Pattern.compile("[?&]([a-z-]+)");
     private static final List<String> PAGES = List.of(
             "upgrading",
-            "client-reference",
+            "options",
             "troubleshooting",
             "client",
             "security",
             "operating",
-            "mistakes",
-            "failures",
-            "direct");
+            "recovery",
+            "capacity",
+            "membership",
+            "backup",
+            "transports");
 
-    /** Of zstd, redis-cli and redis-server. */
-    private static final List<String> OF_OTHER_PROGRAMS = List.of("--long", "--cluster", "--replicaof");
+    /** Of zstd, redis-cli, redis-server and java. */
+    private static final List<String> OF_OTHER_PROGRAMS =
+            List.of("--long", "--cluster", "--replicaof", "--enable-native-access");
 
     @Test
     void shouldFindAnOptionInTheHelpWhenAMessageOrPageNamesIt() throws IOException {

@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Keeps {@code docs/architecture.md} true to the tree. */
+/** Keeps {@code docs/internals/architecture.md} true to the tree. */
 class ArchitecturePageTest {
 
-    private static final Path PAGE = Project.file("docs/architecture.md");
+    private static final Path PAGE = Project.file("docs/internals/architecture.md");
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w*)[.`]");
     private static final Pattern MODULE = Pattern.compile("<module>(?:.*/)?(.*)</module>");
 

@@ -102,7 +102,8 @@ class JavaExamplesTest {
                     .collect(Collectors.joining(" "));
             final String code = IMPORT.matcher(block.group(3)).replaceAll("");
             final String members = (TYPE.matcher(code).find() && namesPackage) || "file".equals(block.group(1))
-                    ? code
+                    // It becomes a nested class, which its main method must be able to create.
+                    ? code.replaceAll("(?m)^public ", "static ")
                     : hint + " void run() throws Exception {\n" + code + "}";
             final String source = "package " + (namesPackage ? hint : "examples") + "; " + USUAL_IMPORTS + imports
                     + " class " + name + " { " + members + "}";

@@ -117,7 +117,7 @@ class KubernetesManifestsTest {
     /** The settings of the manifests are those that the policy {@code restricted} asks for. */
     @Test
     void shouldBeAsRestrictedAsTheManifestsWhenTheManualRunsAPod() throws IOException {
-        final String manual = Files.readString(Project.file("docs/kubernetes.md"));
+        final String manual = Files.readString(Project.file("docs/containers.md"));
         final Object pod = Json.object(manual.replaceFirst("(?s).*?--overrides='(.*?)'.*", "$1"));
         final Object job = Json.at(
                 Json.object(new Gson().toJson(KubernetesManifests.read("members.yaml", "Job"))), "spec/template");

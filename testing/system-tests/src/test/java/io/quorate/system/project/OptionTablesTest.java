@@ -27,7 +27,7 @@ class OptionTablesTest {
     private static final Pattern METHOD = Pattern.compile("`(\\w+)\\(\\)`");
     private static final Pattern PARAMETER = Pattern.compile("`([a-z-]+)`");
     private static final Pattern HYPHEN = Pattern.compile("-(\\w)");
-    private static final String CLIENT_OPTIONS = "## Options";
+    private static final String CLIENT_OPTIONS = "## Options of the client";
 
     @Test
     void shouldHaveARowWhenTheClientHasAnOption() throws IOException {
@@ -64,12 +64,13 @@ class OptionTablesTest {
 
     @Test
     void shouldHaveARowWhenTheNodeServerHasAnOption() throws IOException {
-        assertEquals(options(NodeServerBuilder.class), rows("docs/embedding-a-node.md"));
+        assertEquals(options(NodeServerBuilder.class), rows("docs/options.md", "## Options of an embedded node"));
     }
 
     @Test
     void shouldHaveARowWhenTheDirectTransportHasAnOption() throws IOException {
-        assertEquals(options(DirectTransportOptions.Builder.class), rows("docs/direct.md"));
+        assertEquals(
+                options(DirectTransportOptions.Builder.class), rows("docs/transports.md", "## The direct transport"));
     }
 
     private static Set<String> options(final Class<?> builder) {
@@ -80,10 +81,7 @@ class OptionTablesTest {
     }
 
     private static List<String> firstCells(final String heading) throws IOException {
-        return Files.readAllLines(Project.file("docs/client-reference.md")).stream()
-                .dropWhile(line -> !line.equals(heading))
-                .skip(1)
-                .takeWhile(line -> !line.startsWith("#"))
+        return section("docs/options.md", heading).stream()
                 .filter(line -> line.startsWith("| `"))
                 .map(line -> line.substring(1, line.indexOf('|', 1)))
                 .toList();
@@ -97,8 +95,16 @@ class OptionTablesTest {
         return HYPHEN.matcher(parameter).replaceAll(found -> found.group(1).toUpperCase(Locale.ROOT));
     }
 
-    private static Set<String> rows(final String page) throws IOException {
-        return ROW.matcher(Files.readString(Project.file(page)))
+    private static List<String> section(final String page, final String heading) throws IOException {
+        return Files.readAllLines(Project.file(page)).stream()
+                .dropWhile(line -> !line.equals(heading))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("#"))
+                .toList();
+    }
+
+    private static Set<String> rows(final String page, final String heading) throws IOException {
+        return ROW.matcher(String.join("\n", section(page, heading)))
                 .results()
                 .map(row -> row.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));

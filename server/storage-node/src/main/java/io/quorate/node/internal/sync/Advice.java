@@ -26,7 +26,7 @@ final class Advice {
             "its data directory is out of date, like a volume snapshot, and too few members have a later one."
                     + " If the latest directories still exist, start the nodes on them. If only such copies are left, restart all nodes with"
                     + " --accept-loss: they merge the copies in place. Then remove the option. Writes and deletes since the oldest copy may be undone."
-                    + " So may an earlier delete that one member had missed: start all nodes together, and see docs/mistakes.md";
+                    + " So may an earlier delete that one member had missed: start all nodes together, and see docs/recovery.md";
     private static final String BEFORE_CLOCK_RESET =
             "its data directory is from before 'quorate cluster reset-clock', so its versions may hide later writes."
                     + " If the other members vote, start it on an empty directory. Otherwise restart all nodes with --accept-loss, and repeat that command";

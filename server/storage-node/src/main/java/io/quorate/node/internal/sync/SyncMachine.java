@@ -40,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state machine of sync before vote. {@link SyncState} has its table, and {@code docs/sync-before-vote.md} the
+ * The state machine of sync before vote. {@link SyncState} has its table, and {@code docs/internals/sync-before-vote.md} the
  * arguments for its safety.
  *
  * <p>Events change only what the machine knows. After each one, {@link #step} decides from all that is known which

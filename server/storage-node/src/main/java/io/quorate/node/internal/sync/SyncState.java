@@ -1,7 +1,7 @@
 package io.quorate.node.internal.sync;
 
 /**
- * The states of a {@link SyncMachine}. {@code docs/sync-before-vote.md} has the same table.
+ * The states of a {@link SyncMachine}. {@code docs/internals/sync-before-vote.md} has the same table.
  *
  * <pre>{@code
  * state          reads    writes       next state
