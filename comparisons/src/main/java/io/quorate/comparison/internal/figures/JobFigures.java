@@ -4,7 +4,6 @@ import io.quorate.comparison.internal.figures.Markdown.Column;
 import io.quorate.comparison.internal.jobs.Client;
 import io.quorate.comparison.internal.jobs.Job;
 import io.quorate.comparison.internal.jobs.JobComparison;
-import io.quorate.comparison.internal.jobs.MemoryPerKey;
 import io.quorate.comparison.internal.plot.RatioChart;
 import io.quorate.comparison.internal.results.Row;
 import io.quorate.comparison.internal.rounds.Spread;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
 final class JobFigures {
 
     private static final String QUORATE = Client.QUORATE.title();
-    private static final double MS_PER_SECOND = 1e3;
 
     private JobFigures() {}
 
@@ -109,32 +107,6 @@ final class JobFigures {
                                 load -> Markdown.ratio(load.ratio(QUORATE, waiting))),
                         new Column<>("rounds won:lost", load -> load.standing(QUORATE, waiting)
                                 .toString())));
-    }
-
-    static String roundTrips(final Row results) {
-        return Markdown.table(
-                loads(results),
-                List.of(
-                        new Column<>("job", load -> jobOf(load).title()),
-                        new Column<>("Quorate", load -> trips(load, QUORATE)),
-                        new Column<>("Redis Cluster", load -> trips(load, fasterRedisClient(load)))));
-    }
-
-    static String memory(final Row results) {
-        return Markdown.table(
-                results.rows(MemoryPerKey.SECTION),
-                List.of(
-                        new Column<>("bytes per copy of", row -> row.text("op")),
-                        new Column<>("name and value", row -> Markdown.whole(row.number("dataBytes"))),
-                        new Column<>("Quorate", row -> Markdown.whole(row.number("quorateBytes"))),
-                        new Column<>("Redis", row -> Markdown.whole(row.number("redisBytes")))));
-    }
-
-    private static String trips(final Load load, final String side) {
-        final Spread rate = load.spread(side);
-        final Spread ms =
-                new Spread(MS_PER_SECOND / rate.median(), MS_PER_SECOND / rate.max(), MS_PER_SECOND / rate.min());
-        return Markdown.whole(ms.median() / JobComparison.ROUND_TRIP.toMillis()) + " in " + Markdown.range(ms, " ms");
     }
 
     private static List<Load> loads(final Row results) {

@@ -4,7 +4,6 @@ import io.quorate.bench.internal.TemporaryFolder;
 import io.quorate.comparison.internal.atomic.AtomicComparison;
 import io.quorate.comparison.internal.jobs.FleetComparison;
 import io.quorate.comparison.internal.jobs.JobComparison;
-import io.quorate.comparison.internal.jobs.MemoryPerKey;
 import io.quorate.comparison.internal.jobs.QuorumComparison;
 import io.quorate.comparison.internal.loops.Comparisons;
 import io.quorate.comparison.internal.overload.OverloadComparison;
@@ -42,13 +41,9 @@ final class Measurements implements AutoCloseable {
             case DISK -> new JobComparison(program(), rounds).onDisk();
             case QUORUMS -> QuorumComparison.measure(program(), rounds, root.resolve(CASSANDRA));
             case FLEET -> FleetComparison.measure(program(), rounds);
-            case TRIPS -> new JobComparison(program(), rounds).roundTrips();
-            case MEMORY -> new MemoryPerKey(program(), rounds.equals(Rounds.SMOKE) ? 10_000 : 1_000_000).measure();
             case PAUSES -> new PauseComparison(program(), rounds).measure();
             case OVERLOAD -> OverloadComparison.measure(program(), rounds);
             case CLUSTERS -> new PeerComparison(program(), rounds).clusters();
-            case DELAY -> new PeerComparison(program(), rounds).delayed();
-            case YCSB -> new PeerComparison(program(), rounds).withYcsb(root.resolve("integrations/ycsb/target/quick"));
             case STEPS -> Steps.measure(rounds);
             case ATOMIC -> new AtomicComparison(rounds).measure(program());
             default -> {

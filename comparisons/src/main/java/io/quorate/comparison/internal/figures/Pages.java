@@ -20,16 +20,13 @@ final class Pages {
     private static final String PERFORMANCE = "docs/performance.md";
     private static final String STUDIES = "comparisons/studies.md";
     private static final String CHART = "docs/plots/headline.svg";
-    private static final String CHART_TEXT = "The throughput of each job, relative to Redis Cluster";
     private static final String PAUSE_CHART = "docs/plots/pauses.svg";
     private static final String PAUSE_TEXT = "p99 of gets, while one server pauses for 100 ms of each second";
     private static final String END = "<!-- end of figures -->";
 
     private static final List<Block> BLOCKS = List.of(
-            new Block(README, Part.HEADLINE, results -> "![" + CHART_TEXT + "](" + CHART + ")"),
             new Block(README, Part.PAUSES, Pages::pausePicture),
             new Block(README, Part.QUORUMS, QuorumTable::of),
-            new Block(README, "kills", Part.CLUSTERS, Tables::kills),
             new Block(PERFORMANCE, Part.WRITES, JobFigures::writes),
             new Block(PERFORMANCE, Part.HEADLINE, JobFigures::throughput),
             new Block(PERFORMANCE, "wait", Part.HEADLINE, JobFigures::replicatedWrites),
@@ -39,19 +36,13 @@ final class Pages {
             new Block(PERFORMANCE, Part.FLEET, FleetTable::of),
             new Block(PERFORMANCE, Part.PAUSES, Tables::pauses),
             new Block(PERFORMANCE, Part.OVERLOAD, OverloadFigures::table),
-            new Block(STUDIES, Part.TRIPS, JobFigures::roundTrips),
-            new Block(STUDIES, Part.MEMORY, JobFigures::memory),
             new Block(PERFORMANCE, "kills", Part.CLUSTERS, Tables::kills),
             new Block(STUDIES, Part.CLUSTERS, Tables::clusters),
-            new Block(STUDIES, Part.DELAY, Tables::delay),
             new Block(STUDIES, Part.TRANSPORTS, Tables::transports),
             new Block(STUDIES, Part.BLOCKING, Tables::blocking),
             new Block(STUDIES, Part.TLS, Tables::tls),
-            new Block(STUDIES, Part.DURABLE, Tables::durable),
             new Block(STUDIES, Part.REDIS, Tables::redis),
             new Block(STUDIES, Part.ATOMIC, Tables::atomic),
-            new Block("docs/capacity.md", Part.CPU, Tables::clientCpu),
-            new Block("docs/ycsb.md", Part.YCSB, Tables::ycsb),
             new Block(STUDIES, Part.STEPS, Steps::table));
 
     private record Block(String page, String name, Part part, Function<Row, String> figures) {

@@ -27,10 +27,8 @@ final class Tables {
             Map.entry(REDIS_CLUSTER, "Redis Cluster"),
             Map.entry("hazelcast", "Hazelcast"),
             Map.entry("quorate-stream", "gRPC"),
-            Map.entry("lettuce-durable", "synced Redis"),
             Map.entry("lettuce-fan-out", "Lettuce"),
             Map.entry("ycsb-a", "half puts (`ycsb-a`)"),
-            Map.entry("ycsb-b", "95% gets (`ycsb-b`)"),
             Map.entry("ycsb-c", "only gets (`ycsb-c`)"),
             Map.entry(AtomicComparison.OWN_KEYS, "replace the caller's own key"),
             Map.entry(AtomicComparison.NEW_KEYS, "claim a new key"),
@@ -43,14 +41,6 @@ final class Tables {
         return against(results, "peers", "Quorate", DIRECT, REDIS_CLUSTER, "hazelcast");
     }
 
-    static String delay(final Row results) {
-        return against(results, "peers", "Quorate", DIRECT, REDIS_CLUSTER);
-    }
-
-    static String ycsb(final Row results) {
-        return against(results, "peers", "`quorate run`", DIRECT, "YCSB");
-    }
-
     static String transports(final Row results) {
         return against(results, THROUGHPUT, "direct", DIRECT, "quorate-stream", "minimal-tcp");
     }
@@ -61,23 +51,6 @@ final class Tables {
 
     static String tls(final Row results) {
         return table(results, THROUGHPUT, "TLS", "quorate-direct-tls", List.of(DIRECT), side -> "plaintext");
-    }
-
-    static String clientCpu(final Row results) {
-        return Markdown.table(
-                Load.in(results, THROUGHPUT),
-                List.of(
-                        new Column<>("gets in flight", load -> Integer.toString(load.inFlight())),
-                        new Column<>("3 nodes", load -> cpuOf(load, DIRECT)),
-                        new Column<>("12 nodes", load -> cpuOf(load, "quorate-direct-12-nodes"))));
-    }
-
-    private static String cpuOf(final Load load, final String side) {
-        return Markdown.range(load.side(side).spread("clientCpuNsPerOp", 1e3), " µs");
-    }
-
-    static String durable(final Row results) {
-        return against(results, THROUGHPUT, "Quorate", "quorate-direct-durable", "lettuce-durable");
     }
 
     static String redis(final Row results) {

@@ -5,7 +5,6 @@ import io.quorate.comparison.internal.peers.KvrocksShards;
 import io.quorate.comparison.internal.peers.Program;
 import io.quorate.comparison.internal.peers.QuorateNodes;
 import io.quorate.comparison.internal.peers.RedisShards;
-import io.quorate.comparison.internal.peers.Relays;
 import io.quorate.comparison.internal.results.Results;
 import io.quorate.comparison.internal.rounds.Cell;
 import io.quorate.comparison.internal.rounds.Rounds;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntUnaryOperator;
 
 /** Measures the jobs on Quorate and on Redis Cluster or Kvrocks, in turn. One thread uses it. */
 public final class JobComparison {
@@ -31,9 +29,6 @@ public final class JobComparison {
 
     /** The threads of a busy application. */
     public static final int MANY_THREADS = 32;
-
-    /** What the relays add to each round trip. It is so long that the time for the work hardly counts. */
-    public static final Duration ROUND_TRIP = Duration.ofMillis(20);
 
     private static final int CALLBACKS_IN_FLIGHT = 128;
     private static final int KEYS = 100_000;
@@ -62,8 +57,8 @@ public final class JobComparison {
     /** {@return the throughput of every job, with one thread and with many} */
     public Results throughput() throws IOException, InterruptedException {
         try (Closer closer = Closer.create()) {
-            final List<ClientJvm> clients = start(
-                    closer, port -> port, KEYS, Client.QUORATE, Client.JEDIS, Client.LETTUCE, Client.JEDIS_WAITING);
+            final List<ClientJvm> clients =
+                    start(closer, KEYS, Client.QUORATE, Client.JEDIS, Client.LETTUCE, Client.JEDIS_WAITING);
             final List<Cell<?>> onKnownKeys = new ArrayList<>();
             final List<Cell<?>> onNewKeys = new ArrayList<>();
             for (final Job job : Job.values()) {
@@ -74,21 +69,6 @@ public final class JobComparison {
             }
             // New keys come last, so that the other jobs all find stores of the same size.
             return measure(rounds, List.of(onKnownKeys, onNewKeys));
-        }
-    }
-
-    /** {@return the rate of one thread, if each round trip takes {@link #ROUND_TRIP}} */
-    public Results roundTrips() throws IOException, InterruptedException {
-        try (Closer closer = Closer.create()) {
-            final Relays relays = new Relays(ROUND_TRIP.dividedBy(2));
-            closer.register(relays::close);
-            final List<ClientJvm> clients =
-                    start(closer, relays::to, FEW_KEYS, Client.QUORATE, Client.JEDIS, Client.LETTUCE);
-            final List<Cell<?>> cells = new ArrayList<>();
-            for (final Job job : JOBS_ON_KNOWN_KEYS) {
-                cells.addAll(cells(clients, job, 1));
-            }
-            return measure(rounds, List.of(cells));
         }
     }
 
@@ -111,7 +91,7 @@ public final class JobComparison {
         }
         try (Closer closer = Closer.create()) {
             final Path folder = Files.createDirectory(program.newPath("servers"));
-            final RedisShards shards = RedisShards.start(folder, port -> port, SYNCING_REDIS);
+            final RedisShards shards = RedisShards.start(folder, SYNCING_REDIS);
             closer.register(shards::close);
             final List<ClientJvm> clients = startDurable(closer, shards.seed(), isSmoke ? FEW_KEYS : DURABLE_KEYS);
             final List<Cell<?>> cells = new ArrayList<>();
@@ -135,8 +115,7 @@ public final class JobComparison {
                         ? QuorateNodes.startDurable(program, folder)
                         : QuorateNodes.start(program, folder, port -> port);
                 closer.register(nodes::close);
-                final RedisShards shards =
-                        RedisShards.start(folder, port -> port, isDurable ? SYNCING_REDIS : new String[0]);
+                final RedisShards shards = RedisShards.start(folder, isDurable ? SYNCING_REDIS : new String[0]);
                 closer.register(shards::close);
                 final int keys = isDurable && !rounds.equals(Rounds.SMOKE) ? DURABLE_KEYS : PUT_KEYS;
                 final List<ClientJvm> clients = List.of(
@@ -169,13 +148,12 @@ public final class JobComparison {
         return jvm;
     }
 
-    private List<ClientJvm> start(
-            final Closer closer, final IntUnaryOperator advertised, final int keyCount, final Client... sides)
+    private List<ClientJvm> start(final Closer closer, final int keyCount, final Client... sides)
             throws IOException, InterruptedException {
         final Path folder = Files.createDirectory(program.newPath("servers"));
-        final QuorateNodes nodes = QuorateNodes.start(program, folder, advertised);
+        final QuorateNodes nodes = QuorateNodes.start(program, folder, port -> port);
         closer.register(nodes::close);
-        final RedisShards shards = RedisShards.start(folder, advertised);
+        final RedisShards shards = RedisShards.start(folder);
         closer.register(shards::close);
         final List<ClientJvm> clients = new ArrayList<>();
         for (final Client client : sides) {

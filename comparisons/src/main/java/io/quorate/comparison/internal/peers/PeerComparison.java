@@ -4,7 +4,6 @@ import io.quorate.comparison.internal.results.Results;
 import io.quorate.comparison.internal.rounds.Cell;
 import io.quorate.comparison.internal.rounds.Rounds;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +15,6 @@ public final class PeerComparison {
 
     private static final List<Integer> IN_FLIGHT = List.of(1, 16, 128);
     private static final Loads CLUSTERS = new Loads(List.of("ycsb-a", "ycsb-c"), IN_FLIGHT, List.of());
-    private static final Loads DELAYED = new Loads(List.of("ycsb-a"), IN_FLIGHT, List.of());
     private static final Duration WARM_UP_STEP = Duration.ofMillis(1_500);
 
     private final Program program;
@@ -42,31 +40,6 @@ public final class PeerComparison {
                 }
             }
             return results.section("kills", kills, true);
-        }
-    }
-
-    /** {@return the throughput of Quorate and Redis Cluster over links with a delay} */
-    public Results delayed() throws IOException, InterruptedException {
-        try (PeerServers servers = PeerServers.delayed(program)) {
-            return printed(run(servers, DELAYED, System.out::println));
-        }
-    }
-
-    /** {@return the throughput of {@code quorate run} and of YCSB's own client, whose jars are in a folder} */
-    public Results withYcsb(final Path jars) throws IOException, InterruptedException {
-        try (PeerServers servers = PeerServers.quorate(program)) {
-            final Cell<?> run = servers.clients().get(0).cell("ycsb-b", YcsbClient.THREADS, List.of());
-            rounds.warmUp(List.of(run), rounds.length());
-            try (YcsbClient client = new YcsbClient(jars, servers.seeds(), program.newPath("ycsb"))) {
-                final Cell<?> ycsb = new Cell<>(run.op(), "YCSB", run.inFlight(), client::measure);
-                // Together, since each makes the nodes compile code for it.
-                rounds.warmUp(List.of(ycsb, run), rounds.length());
-                rounds.measure(List.of(ycsb, run), round -> System.out.println("round " + round));
-                return new Results()
-                        .about("rounds", rounds.count())
-                        .about("seconds", rounds.seconds())
-                        .section("peers", List.of(run.row(), ycsb.row()), !run.hasFailed());
-            }
         }
     }
 

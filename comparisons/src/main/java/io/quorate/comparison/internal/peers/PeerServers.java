@@ -10,13 +10,11 @@ import io.quorate.testkit.server.internal.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.IntUnaryOperator;
 
 /**
  * The servers of all peers, on the loopback interface, and a client JVM for each. They run through the whole comparison, so that they are warm.
@@ -40,44 +38,18 @@ final class PeerServers implements AutoCloseable {
     private final List<PeerClient> clients = new ArrayList<>();
     private final Map<String, Kill.Victim> victims = new HashMap<>();
     private final List<Peer> peers = new ArrayList<>();
-    private String seeds = "";
-
-    private interface Starts {
-        void startAll(PeerServers servers) throws IOException, InterruptedException;
-    }
 
     private PeerServers(final Program program) throws IOException {
         this.program = program;
         this.folder = Files.createDirectory(program.newPath("servers"));
     }
 
-    static PeerServers quorate(final Program program) throws IOException, InterruptedException {
-        return start(program, started -> started.startQuorate(port -> port));
-    }
-
     static PeerServers clusters(final Program program) throws IOException, InterruptedException {
-        return start(program, started -> {
-            started.startQuorate(port -> port);
-            started.startRedisCluster(port -> port);
-            started.startHazelcast();
-        });
-    }
-
-    /** Each server advertises a relay, so that clients and replicas reach it through that. */
-    static PeerServers delayed(final Program program) throws IOException, InterruptedException {
-        return start(program, started -> {
-            final Relays relays = new Relays(Duration.ofMillis(1));
-            started.closer.register(relays::close);
-            started.startQuorate(relays::to);
-            started.startRedisCluster(relays::to);
-        });
-    }
-
-    private static PeerServers start(final Program program, final Starts starts)
-            throws IOException, InterruptedException {
         final PeerServers started = new PeerServers(program);
         try {
-            starts.startAll(started);
+            started.startQuorate();
+            started.startRedisCluster();
+            started.startHazelcast();
             for (final Peer peer : started.peers) {
                 final PeerClient client = new PeerClient(program, peer);
                 started.closer.register(client::close);
@@ -94,11 +66,6 @@ final class PeerServers implements AutoCloseable {
         return peers;
     }
 
-    /** The addresses of Quorate's nodes. */
-    String seeds() {
-        return seeds;
-    }
-
     List<PeerClient> clients() {
         return clients;
     }
@@ -112,21 +79,20 @@ final class PeerServers implements AutoCloseable {
         return String.join(",", server.addresses());
     }
 
-    private void startQuorate(final IntUnaryOperator advertised) throws IOException, InterruptedException {
-        final QuorateNodes nodes = QuorateNodes.start(program, folder, advertised);
+    private void startQuorate() throws IOException, InterruptedException {
+        final QuorateNodes nodes = QuorateNodes.start(program, folder, port -> port);
         closer.register(nodes::close);
-        seeds = nodes.seeds();
         peers.add(new Peer(
                 DIRECT,
                 "",
-                List.of("--target=" + seeds, "--transport=direct"),
+                List.of("--target=" + nodes.seeds(), "--transport=direct"),
                 "memory of 2 of 3 nodes",
                 "the newest put, and nothing older than an earlier get"));
         victims.put(DIRECT, new Kill.Victim(() -> nodes.node(0), node -> nodes.awaitHealthy()));
     }
 
-    private void startRedisCluster(final IntUnaryOperator advertised) throws IOException, InterruptedException {
-        final RedisShards shards = RedisShards.start(folder, advertised);
+    private void startRedisCluster() throws IOException, InterruptedException {
+        final RedisShards shards = RedisShards.start(folder);
         closer.register(shards::close);
         final RedisCluster cluster = shards.cluster();
         peers.add(Peer.at(

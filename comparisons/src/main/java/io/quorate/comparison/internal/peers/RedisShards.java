@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntUnaryOperator;
 
 /**
  * The Redis Cluster of all comparisons: three primaries with a replica each.
@@ -22,10 +21,9 @@ public record RedisShards(RedisCluster cluster, String seed) implements AutoClos
      * Starts it, and waits until it serves.
      *
      * @param folder for its data and logs
-     * @param advertised gives the port by which others reach a server's port
      * @param options further arguments of each server
      */
-    public static RedisShards start(final Path folder, final IntUnaryOperator advertised, final String... options)
+    public static RedisShards start(final Path folder, final String... options)
             throws IOException, InterruptedException {
         if (!RedisServers.isInstalled()) {
             throw new IOException(RedisServers.MISSING);
@@ -35,27 +33,7 @@ public record RedisShards(RedisCluster cluster, String seed) implements AutoClos
                 new ArrayList<>(List.of("--cluster-node-timeout", "2000", "--cluster-require-full-coverage", "no"));
         all.addAll(List.of(options));
         final RedisCluster cluster = RedisCluster.start(folder, PRIMARIES, PRIMARIES, all.toArray(String[]::new));
-        try {
-            return new RedisShards(cluster, advertise(cluster, advertised).get(1));
-        } catch (final IOException | InterruptedException | RuntimeException e) {
-            cluster.close();
-            throw e;
-        }
-    }
-
-    private static List<String> advertise(final RedisCluster cluster, final IntUnaryOperator advertised)
-            throws IOException, InterruptedException {
-        final List<String> names = new ArrayList<>();
-        for (int i = 0; i < 2 * PRIMARIES; i++) {
-            final int port = advertised.applyAsInt(Servers.portOf(cluster.node(i)));
-            RedisServers.call(cluster.node(i), "CONFIG SET cluster-announce-port " + port);
-            names.add("127.0.0.1:" + port);
-        }
-        for (int i = 0; i < 2 * PRIMARIES; i++) {
-            RedisCluster.await(
-                    cluster.node(i), "CLUSTER NODES", view -> names.stream().allMatch(view::contains));
-        }
-        return names;
+        return new RedisShards(cluster, "127.0.0.1:" + Servers.portOf(cluster.node(1)));
     }
 
     @Override

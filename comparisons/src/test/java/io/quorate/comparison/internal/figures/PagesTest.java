@@ -97,7 +97,7 @@ class PagesTest {
     void shouldNameTheMarkerWhenAPageLacksIt() throws IOException {
         Files.writeString(folder.resolve("README.md"), "# Quorate\n");
         final IOException fault = assertThrows(IOException.class, () -> Pages.generate(folder, folder));
-        assertTrue(fault.getMessage().startsWith("README.md needs the lines <!-- figures: headline -->"));
+        assertTrue(fault.getMessage().startsWith("README.md needs the lines <!-- figures: pauses -->"));
     }
 
     private static Map<String, Object> row(

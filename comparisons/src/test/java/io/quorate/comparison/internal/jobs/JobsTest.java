@@ -34,7 +34,7 @@ class JobsTest {
     @Tag("timed") // the clients have their default timeouts
     void shouldDoEveryJobWhenTheStoreIsRedisCluster(@TempDir final Path folder) throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
-        try (RedisShards shards = RedisShards.start(folder, port -> port)) {
+        try (RedisShards shards = RedisShards.start(folder)) {
             for (final Client client : List.of(Client.JEDIS, Client.LETTUCE, Client.JEDIS_WAITING)) {
                 try (Store store = client.connect(shards.seed())) {
                     assertDoesTheBlockingJobs(client, store);
