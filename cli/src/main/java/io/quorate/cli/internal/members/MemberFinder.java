@@ -2,6 +2,7 @@ package io.quorate.cli.internal.members;
 
 import io.quorate.QuorateClient;
 import io.quorate.cli.support.internal.option.TargetCluster;
+import io.quorate.cli.support.internal.option.TlsOptions;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.engine.internal.node.ProvenMembers;
@@ -246,12 +247,16 @@ public final class MemberFinder implements AutoCloseable {
             kept.put(member, question.calls);
             return new MemberAnswer.Found(told, question.calls);
         }
-        return new MemberAnswer.Missing(
-                problemOf(question)
-                        + (isInsideNetwork
-                                ? ""
-                                : " (from outside the cluster's network, " + Reach.FORWARD + " in " + option + ")"),
-                told);
+        final String problem = problemOf(question);
+        final String advice = adviceOn(problem);
+        return new MemberAnswer.Missing(advice == null ? problem : problem + " (" + advice + ")", told);
+    }
+
+    private @Nullable String adviceOn(final String problem) {
+        final String onTls = TlsOptions.adviceOn(problem);
+        return onTls != null || isInsideNetwork
+                ? onTls
+                : "from outside the cluster's network, " + Reach.FORWARD + " in " + option;
     }
 
     private String problemOf(final Question question) {

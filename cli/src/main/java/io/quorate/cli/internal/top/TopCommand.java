@@ -165,9 +165,15 @@ public final class TopCommand implements Callable<Integer> {
         try {
             watchers.connect();
         } catch (final CommandFailure e) {
-            throw e.exitCode() == ExitCode.CANNOT_CONNECT
-                    ? new CommandFailure(e.exitCode(), e.getMessage() + ". If these are Redis replicas, " + ON_REDIS, e)
-                    : e;
+            if (e.exitCode() != ExitCode.CANNOT_CONNECT) {
+                throw e;
+            }
+            final String problem = String.valueOf(e.getMessage());
+            final String onTls = TlsOptions.adviceOn(problem);
+            throw new CommandFailure(
+                    e.exitCode(),
+                    problem + (onTls == null ? ". If these are Redis replicas, " + ON_REDIS : ": " + onTls),
+                    e);
         }
     }
 

@@ -57,6 +57,17 @@ class SecureClusterIT {
                     assertCannotConnect(stranger.end(), "refused this client's certificate, or requires one");
                 }
             }
+
+            assertEquals(
+                    0,
+                    Program.run(temp, "cluster", "init", "--ring=file:ring.json", "--members=" + nodes.target())
+                            .exitCode());
+            final Cli.Result status = Program.run(temp, "cluster", "status", "--ring=file:ring.json");
+            assertTrue(status.out().contains("requires TLS (give --tls-ca"), status.toString());
+            assertCannotConnect(
+                    Program.run(temp, "top", target, PATIENT, "--duration=1s"), "requires TLS: give --tls-ca");
+            final Cli.Result advised = Program.run(temp, "top", target, PATIENT, "--duration=1s", ca, certificate, key);
+            assertEquals(0, advised.exitCode(), advised.toString());
         }
     }
 

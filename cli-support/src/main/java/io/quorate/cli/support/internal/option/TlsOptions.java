@@ -64,6 +64,13 @@ public final class TlsOptions {
             description = "File with the token that authenticates this client. Requires TLS.")
     private @Nullable Path tokenFile;
 
+    /** {@return what to do if a node has refused a connection for its lack of TLS; null for any other problem} */
+    public static @Nullable String adviceOn(final String problem) {
+        return problem.contains("requires TLS")
+                ? "give --tls-ca, and your login by --tls-cert and --tls-key, or by --token-file"
+                : null;
+    }
+
     /** {@return the file with the client's token, if it has one} */
     @Nullable
     Path tokenFile() {
