@@ -37,7 +37,7 @@ final class AtomicPageTest {
                 .collect(Collectors.joining());
         final Path source = Files.writeString(
                 folder.resolve("Page.java"),
-                "import io.quorate.*; import io.quorate.error.*; import java.time.*; import java.util.*;"
+                "import io.quorate.*; import io.quorate.error.*; import io.quorate.jackson.*; import java.time.*; import java.util.*;"
                         + " import java.util.concurrent.*; public class Page { public static void run(QuorateClient client, List<String> lines) {"
                         + examples + "}}");
         assertEquals(
