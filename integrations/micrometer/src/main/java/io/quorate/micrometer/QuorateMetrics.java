@@ -14,7 +14,7 @@ import java.util.List;
  * <p>The meters read the client's own metrics when somebody reads them. Operations cost nothing more, and the values are exactly those of
  * {@link QuorateClient#metrics()}.
  *
- * <p><b>Names.</b> Start with {@code quorate.client}; {@code docs/observability.md} lists them. Keys are never a tag.
+ * <p><b>Names.</b> Start with {@code quorate.client}; {@code docs/metrics.md} lists them. Keys are never a tag.
  *
  * <p><b>Threads.</b> Thread-safe. Nodes that join or leave the ring get and lose their meters when the registry is next read.
  *

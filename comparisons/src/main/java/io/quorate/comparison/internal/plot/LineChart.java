@@ -36,11 +36,6 @@ public final class LineChart {
         lines.computeIfAbsent(name, any -> new ArrayList<>()).add(new double[] {x, y});
     }
 
-    /** Whether there are at least two places to draw lines between. */
-    boolean hasLines() {
-        return places.size() > 1;
-    }
-
     /** {@return the SVG} */
     public String draw() {
         double lowest = Double.MAX_VALUE;
