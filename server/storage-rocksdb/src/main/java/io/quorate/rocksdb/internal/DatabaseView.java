@@ -3,6 +3,7 @@ package io.quorate.rocksdb.internal;
 import io.quorate.node.internal.StoreRefusedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,10 +38,7 @@ final class DatabaseView implements AutoCloseable {
             final Path current = view.path.resolve(Manifest.CURRENT);
             Files.deleteIfExists(current);
             Files.writeString(current, manifest.file().getFileName() + "\n");
-            Files.delete(view.manifestCopy);
-            // Not by Files.copy, which would take over the rights of a read-only backup.
-            Files.write(view.manifestCopy, Files.readAllBytes(manifest.file()));
-            manifest.cutOffDamage(view.manifestCopy);
+            manifest.cutOffDamage(view.copyOf(manifest.file()));
             return view;
         } catch (final IOException | RuntimeException e) {
             view.close();
@@ -61,6 +59,17 @@ final class DatabaseView implements AutoCloseable {
 
     Path path() {
         return path;
+    }
+
+    /** Replaces the link to a file of the database by a copy that may be changed, and returns that. */
+    Path copyOf(final Path file) throws IOException {
+        final Path copy = path.resolve(file.getFileName());
+        Files.delete(copy);
+        // From a stream, since the copy of a file would take over the rights of a read-only backup.
+        try (InputStream content = Files.newInputStream(file)) {
+            Files.copy(content, copy);
+        }
+        return copy;
     }
 
     /** Takes table files off the list. Their keys then have the older values that other files hold, or none. */

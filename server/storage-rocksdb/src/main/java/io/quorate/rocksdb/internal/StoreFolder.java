@@ -171,7 +171,7 @@ final class StoreFolder implements AutoCloseable {
         } else {
             try (StoreProof proof = prove(options.memoryBytes())) {
                 deadReservedKeys = ReservedKeys.requireDeleted(this, proof.requireWhole(), config);
-                proof.cutOffTornEdit();
+                proof.mendTornEnds();
             }
             // RocksDB numbers its first write by what it finds, which a power loss must not take back after that.
             new LogSync(database).run();

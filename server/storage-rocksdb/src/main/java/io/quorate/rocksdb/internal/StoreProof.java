@@ -34,6 +34,7 @@ final class StoreProof implements AutoCloseable {
     private final long memoryBytes;
     private final List<String> losses = new ArrayList<>();
     private final Set<TableFile> lostTables = new LinkedHashSet<>();
+    private final List<Path> logsWithUnknownFragments = new ArrayList<>();
 
     private List<TableFile> tables = List.of();
     private @Nullable Manifest manifest;
@@ -79,8 +80,12 @@ final class StoreProof implements AutoCloseable {
             // First, since RocksDB takes a folder that it may not list for one that is gone.
             final List<Path> logs = LogSync.logsOf(files);
             final Catalog catalog = readCatalog(found);
+            final List<Path> neededLogs = logs.stream()
+                    .filter(log -> LogSync.numberOf(log) >= catalog.oldestLog())
+                    .toList();
             checkTables(catalog);
-            checkLogs(logs, catalog, found);
+            checkLogs(neededLogs, catalog, found);
+            hideUnknownFragments(neededLogs);
             if (lostTables.isEmpty()) {
                 checkProgress(open());
             }
@@ -104,7 +109,8 @@ final class StoreProof implements AutoCloseable {
 
     private Catalog readCatalog(final Manifest found) throws IOException, RocksDBException {
         // RocksDB skips zeros in a manifest, and would go on with the edits behind them.
-        if (losses.isEmpty() && !found.hasEditsBehindDamage() && NativePaths.isFoundByRocksDb(files)) {
+        final boolean misleads = found.hasEditsBehindDamage() || UnknownFragments.areIn(found.file());
+        if (losses.isEmpty() && !misleads && NativePaths.isFoundByRocksDb(files)) {
             try {
                 return Catalog.read(files);
             } catch (final RocksDBException e) {
@@ -128,10 +134,7 @@ final class StoreProof implements AutoCloseable {
         }
     }
 
-    private void checkLogs(final List<Path> all, final Catalog catalog, final Manifest found) throws IOException {
-        final List<Path> logs = all.stream()
-                .filter(log -> LogSync.numberOf(log) >= catalog.oldestLog())
-                .toList();
+    private void checkLogs(final List<Path> logs, final Catalog catalog, final Manifest found) throws IOException {
         final boolean hasWrites =
                 WriteAheadLogs.check(logs, catalog.flushedSequence() + 1, identity.wasAlwaysSynced(), losses::add);
         // The progress of an earlier start says nothing of the last one, which another release may have made.
@@ -150,6 +153,15 @@ final class StoreProof implements AutoCloseable {
                 && LogSync.numberOf(logs.get(0)) != catalog.oldestLog()) {
             // Nothing else would show that the damaged edit was a flush.
             losses.add("the log number " + catalog.oldestLog() + " is missing in " + files);
+        }
+    }
+
+    private void hideUnknownFragments(final List<Path> logs) throws IOException {
+        for (final Path log : logs) {
+            if (UnknownFragments.areIn(log)) {
+                logsWithUnknownFragments.add(log);
+                UnknownFragments.clearTypesIn(view().copyOf(log));
+            }
         }
     }
 
@@ -212,11 +224,14 @@ final class StoreProof implements AutoCloseable {
         }
     }
 
-    /** Removes the torn end of a manifest that RocksDB would not open. The only change that is made here, and only to a whole store. */
-    void cutOffTornEdit() throws IOException {
+    /** Mends the torn ends of manifest and logs that RocksDB would not open. The only change that is made here, and only to a whole store. */
+    void mendTornEnds() throws IOException {
         requireWhole();
         if (view != null && manifest != null) {
             manifest.cutOffDamage(manifest.file());
+        }
+        for (final Path log : logsWithUnknownFragments) {
+            UnknownFragments.clearTypesIn(log);
         }
     }
 

@@ -20,13 +20,15 @@ import java.util.zip.CRC32C;
 final class WriteAheadLog {
     static final int BLOCK_BYTES = 1 << 15;
     static final int HEADER_BYTES = 7;
+    static final int TYPE_AT = 6;
+
+    /** The type of a write's last fragment, and the highest that a store writes. */
+    static final int LAST = 4;
 
     private static final int LENGTH_AT = 4;
-    private static final int TYPE_AT = 6;
     private static final int NONE = 0;
     private static final int WHOLE = 1;
     private static final int FIRST = 2;
-    private static final int LAST = 4;
     private static final int MASK_ROTATION = 15;
     private static final int MASK_DELTA = 0xa282ead8;
 
@@ -103,15 +105,14 @@ final class WriteAheadLog {
     private void readBlock(final long blockAt) {
         int at = 0;
         while (at + HEADER_BYTES <= block.limit()) {
-            final int length = Short.toUnsignedInt(block.getShort(at + LENGTH_AT));
-            final boolean fits = at + HEADER_BYTES + length <= block.limit();
-            final int type = block.get(at + TYPE_AT);
-            if (type == NONE || !fits || checksum(bytes, at + TYPE_AT, 1 + length) != block.getInt(at)) {
+            if (!isWhole(block, at)) {
                 damage(blockAt + at);
                 // The length cannot be trusted, so the next fragment may begin anywhere.
                 at++;
                 continue;
             }
+            final int length = lengthOf(block, at);
+            final int type = block.get(at + TYPE_AT);
             if (damagedAt >= 0 && (type == WHOLE || type == FIRST)) {
                 hasWritesBehindDamage = true;
                 return;
@@ -125,6 +126,21 @@ final class WriteAheadLog {
         if (at < block.limit() && block.limit() < BLOCK_BYTES) {
             damage(blockAt + at);
         }
+    }
+
+    /** Whether a fragment begins there that fits into the block, and matches its checksum. */
+    static boolean isWhole(final ByteBuffer block, final int at) {
+        if (at + HEADER_BYTES > block.limit() || block.get(at + TYPE_AT) == NONE) {
+            return false;
+        }
+        final int length = lengthOf(block, at);
+        return at + HEADER_BYTES + length <= block.limit()
+                && checksum(block.array(), at + TYPE_AT, 1 + length) == block.getInt(at);
+    }
+
+    /** {@return the length of the fragment that begins there, without its header} */
+    static int lengthOf(final ByteBuffer block, final int at) {
+        return Short.toUnsignedInt(block.getShort(at + LENGTH_AT));
     }
 
     private void take(final int type, final long fragmentAt, final int from, final int length) {
@@ -161,7 +177,7 @@ final class WriteAheadLog {
         return Integer.rotateRight((int) crc.getValue(), MASK_ROTATION) + MASK_DELTA;
     }
 
-    private static void fill(final ByteBuffer block, final FileChannel file, final long from) throws IOException {
+    static void fill(final ByteBuffer block, final FileChannel file, final long from) throws IOException {
         while (block.hasRemaining() && file.read(block, from + block.position()) >= 0) {
             // Reads may be short.
         }

@@ -13,9 +13,13 @@ import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.SeededRandom;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -235,11 +239,62 @@ class StoreProofTest {
     @EnumSource
     void shouldRefuseOrHaveEverythingWhenTheManifestLosesWholeEdits(final End end) throws Exception {
         final Path whole = storeThatEnded(end, SyncMode.ALWAYS);
-        final byte[] edits = Files.readAllBytes(manifestOf(whole));
-        for (int at = 0; at < edits.length; ) {
-            final int size = at;
+        for (final int size : fragmentsOf(manifestOf(whole))) {
             judge(whole, whole.relativize(manifestOf(whole)), "cut at " + size, file -> cut(file, size));
-            at += WriteAheadLog.HEADER_BYTES + (edits[at + 4] & 0xFF) + ((edits[at + 5] & 0xFF) << 8);
+        }
+    }
+
+    /** Where the whole fragments of a file's first block begin. */
+    private static List<Integer> fragmentsOf(final Path file) throws IOException {
+        final ByteBuffer block = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
+        final List<Integer> starts = new ArrayList<>();
+        int at = 0;
+        while (WriteAheadLog.isWhole(block, at)) {
+            starts.add(at);
+            at += WriteAheadLog.HEADER_BYTES + WriteAheadLog.lengthOf(block, at);
+        }
+        assertFalse(starts.isEmpty(), file.toString());
+        return starts;
+    }
+
+    private static void setType(final Path file, final int fragmentAt, final int type) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.wrap(new byte[] {(byte) type}), fragmentAt + WriteAheadLog.TYPE_AT);
+        }
+    }
+
+    /** Each of these types belongs to recycled logs, and sends RocksDB into an endless loop that no interrupt ends. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 11, 131})
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldRefuseOrHaveEverythingWhenDamageGivesAFragmentTheTypeOfARecycledLog(final int type) throws Exception {
+        final Path whole = storeThatEnded(End.KILLED_IN_A_FLUSH, SyncMode.ALWAYS);
+        final List<Path> files = new ArrayList<>(LogSync.logsOf(whole.resolve("db")));
+        files.add(manifestOf(whole));
+        for (final Path damaged : files) {
+            final List<Integer> fragments = fragmentsOf(damaged);
+            // Damage in the last write of the newest log looks like the work of the crash.
+            final int last = fragments.size() - (damaged.equals(Stores.newest(whole, ".log")) ? 2 : 1);
+            for (final int at : List.of(0, fragments.get(1), fragments.get(last))) {
+                judge(whole, whole.relativize(damaged), "type " + type + " at " + at, file -> setType(file, at, type));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldOpenWhenACrashHasLeftTheTypeOfARecycledLogBehindTheLastWrite(final boolean syncs) throws Exception {
+        final Path whole = storeThatEnded(End.KILLED, syncs ? SyncMode.ALWAYS : SyncMode.NONE);
+        for (final Path torn : List.of(Stores.newest(whole, ".log"), manifestOf(whole))) {
+            // RocksDB skips the zeros, and goes on in the next block.
+            for (final int at : List.of(Stores.endOfWrites(torn), 2 * WriteAheadLog.BLOCK_BYTES)) {
+                final Path killed = copyOf(whole);
+                setType(killed.resolve(whole.relativize(torn)), at, 5);
+
+                assertWhole(killed);
+                assertWhole(killed);
+            }
         }
     }
 

@@ -1,0 +1,55 @@
+package io.quorate.rocksdb.internal;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Damaged fragments of a log or manifest whose type is none that a store writes. RocksDB must never meet one: if the type is that of a recycled log,
+ * it reads the same header for ever, before it looks at the checksum. One flipped bit is enough for that.
+ *
+ * <p>RocksDB drops the rest of a block at its first damage, so only the first damaged fragment of each block counts.
+ */
+final class UnknownFragments {
+    private UnknownFragments() {}
+
+    static boolean areIn(final Path file) throws IOException {
+        return !typesIn(file).isEmpty();
+    }
+
+    /** Sets their types to zero. They stay damaged, so a crash in between changes no verdict. */
+    static void clearTypesIn(final Path file) throws IOException {
+        final List<Long> types = typesIn(file);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            for (final long at : types) {
+                channel.write(ByteBuffer.allocate(1), at);
+            }
+            channel.force(false);
+        }
+    }
+
+    /** {@return where their types are, in bytes} */
+    private static List<Long> typesIn(final Path file) throws IOException {
+        final List<Long> types = new ArrayList<>();
+        final ByteBuffer block = ByteBuffer.allocate(WriteAheadLog.BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        try (FileChannel channel = FileChannel.open(file)) {
+            for (long blockAt = 0; blockAt < channel.size(); blockAt += WriteAheadLog.BLOCK_BYTES) {
+                WriteAheadLog.fill(block.clear(), channel, blockAt);
+                int at = 0;
+                while (WriteAheadLog.isWhole(block, at)) {
+                    at += WriteAheadLog.HEADER_BYTES + WriteAheadLog.lengthOf(block, at);
+                }
+                final int typeAt = at + WriteAheadLog.TYPE_AT;
+                if (typeAt < block.limit() && Byte.toUnsignedInt(block.get(typeAt)) > WriteAheadLog.LAST) {
+                    types.add(blockAt + typeAt);
+                }
+            }
+        }
+        return types;
+    }
+}
