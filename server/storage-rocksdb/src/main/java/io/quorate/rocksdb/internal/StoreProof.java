@@ -34,7 +34,7 @@ final class StoreProof implements AutoCloseable {
     private final long memoryBytes;
     private final List<String> losses = new ArrayList<>();
     private final Set<TableFile> lostTables = new LinkedHashSet<>();
-    private final List<Path> logsWithUnknownFragments = new ArrayList<>();
+    private final List<Path> logsWithRecycledFragments = new ArrayList<>();
 
     private List<TableFile> tables = List.of();
     private @Nullable Manifest manifest;
@@ -85,7 +85,7 @@ final class StoreProof implements AutoCloseable {
                     .toList();
             checkTables(catalog);
             checkLogs(neededLogs, catalog, found);
-            hideUnknownFragments(neededLogs);
+            hideRecycledFragments(neededLogs);
             if (lostTables.isEmpty()) {
                 checkProgress(open());
             }
@@ -109,7 +109,7 @@ final class StoreProof implements AutoCloseable {
 
     private Catalog readCatalog(final Manifest found) throws IOException, RocksDBException {
         // RocksDB skips zeros in a manifest, and would go on with the edits behind them.
-        final boolean misleads = found.hasEditsBehindDamage() || UnknownFragments.areIn(found.file());
+        final boolean misleads = found.hasEditsBehindDamage() || RecycledFragments.areIn(found.file());
         if (losses.isEmpty() && !misleads && NativePaths.isFoundByRocksDb(files)) {
             try {
                 return Catalog.read(files);
@@ -156,11 +156,11 @@ final class StoreProof implements AutoCloseable {
         }
     }
 
-    private void hideUnknownFragments(final List<Path> logs) throws IOException {
+    private void hideRecycledFragments(final List<Path> logs) throws IOException {
         for (final Path log : logs) {
-            if (UnknownFragments.areIn(log)) {
-                logsWithUnknownFragments.add(log);
-                UnknownFragments.clearTypesIn(view().copyOf(log));
+            if (RecycledFragments.areIn(log)) {
+                logsWithRecycledFragments.add(log);
+                RecycledFragments.replaceTypesIn(view().copyOf(log));
             }
         }
     }
@@ -230,8 +230,8 @@ final class StoreProof implements AutoCloseable {
         if (view != null && manifest != null) {
             manifest.cutOffDamage(manifest.file());
         }
-        for (final Path log : logsWithUnknownFragments) {
-            UnknownFragments.clearTypesIn(log);
+        for (final Path log : logsWithRecycledFragments) {
+            RecycledFragments.replaceTypesIn(log);
         }
     }
 

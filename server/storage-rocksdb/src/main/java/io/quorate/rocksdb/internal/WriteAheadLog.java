@@ -22,13 +22,11 @@ final class WriteAheadLog {
     static final int HEADER_BYTES = 7;
     static final int TYPE_AT = 6;
 
-    /** The type of a write's last fragment, and the highest that a store writes. */
-    static final int LAST = 4;
-
     private static final int LENGTH_AT = 4;
     private static final int NONE = 0;
     private static final int WHOLE = 1;
     private static final int FIRST = 2;
+    private static final int LAST = 4;
     private static final int MASK_ROTATION = 15;
     private static final int MASK_DELTA = 0xa282ead8;
 

@@ -25,7 +25,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -278,6 +280,20 @@ class StoreProofTest {
             for (final int at : List.of(0, fragments.get(1), fragments.get(last))) {
                 judge(whole, whole.relativize(damaged), "type " + type + " at " + at, file -> setType(file, at, type));
             }
+        }
+    }
+
+    /** Another release of RocksDB may have further types of recycled logs. */
+    @Test
+    @Tag("slow")
+    @Tag("full")
+    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldRefuseOrHaveEverythingWhenDamageGivesAFragmentAnyType() throws Exception {
+        final Path whole = storeThatEnded(End.KILLED, SyncMode.ALWAYS);
+        final Path log = Stores.newest(whole, ".log");
+        final int at = fragmentsOf(log).get(1);
+        for (final int type : IntStream.range(0, 256).toArray()) {
+            judge(whole, whole.relativize(log), "type " + type, file -> setType(file, at, type));
         }
     }
 
