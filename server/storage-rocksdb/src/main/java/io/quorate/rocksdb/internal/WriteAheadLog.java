@@ -133,7 +133,7 @@ final class WriteAheadLog {
         }
         final int length = lengthOf(block, at);
         return at + HEADER_BYTES + length <= block.limit()
-                && checksum(block.array(), at + TYPE_AT, 1 + length) == block.getInt(at);
+                && checksum(block.array(), block.arrayOffset() + at + TYPE_AT, 1 + length) == block.getInt(at);
     }
 
     /** {@return the length of the fragment that begins there, without its header} */
