@@ -16,7 +16,8 @@ public final class Slabs {
     /** A new slab adds at most this share to those before it, so a small store stays small. */
     private static final int GROWTH_SHARE = 2;
 
-    private static final int LIMIT_SHARE = 32;
+    /** With a smaller share, an owner of 24 MiB would have no slab that G1 leaves in place, and one pause would copy them all. */
+    private static final int LIMIT_SHARE = 16;
 
     private Slabs() {}
 
