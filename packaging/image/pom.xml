@@ -119,6 +119,8 @@
             <entrypoint>
               <arg>/opt/java/bin/java</arg>
               <arg>-XX:MaxRAMPercentage=50</arg>
+              <!-- As the launcher sets it for a node. -->
+              <arg>-XX:InitiatingHeapOccupancyPercent=75</arg>
               <arg>-XX:SharedArchiveFile=/opt/java/lib/quorate.jsa</arg>
               <arg>-Xlog:cds*=off</arg>
               <arg>-jar</arg>

@@ -312,7 +312,9 @@ class LauncherTest {
                 "search|-Xmx64m|-Xmx64m",
                 "load|-XX:MaxRAMPercentage=50|-XX:MaxRAMPercentage=50",
                 "sweep|-XX:MaxHeapSize=64m|-XX:MaxHeapSize=64m",
-                "node||",
+                "node||-XX:InitiatingHeapOccupancyPercent=75",
+                "node|-Xmx1g|-XX:InitiatingHeapOccupancyPercent=75 -Xmx1g",
+                "node|-XX:InitiatingHeapOccupancyPercent=45|-XX:InitiatingHeapOccupancyPercent=45",
                 "get|-Da=b|-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Da=b",
                 "get|-XX:+UseG1GC|-XX:+UseG1GC",
             })
