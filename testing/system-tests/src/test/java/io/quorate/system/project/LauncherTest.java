@@ -314,6 +314,7 @@ class LauncherTest {
                 "sweep|-XX:MaxHeapSize=64m|-XX:MaxHeapSize=64m",
                 "node||-XX:InitiatingHeapOccupancyPercent=75",
                 "node|-Xmx1g|-XX:InitiatingHeapOccupancyPercent=75 -Xmx1g",
+                "node|-XX:ErrorFile=a@b|-XX:InitiatingHeapOccupancyPercent=75 -XX:ErrorFile=a@b",
                 "node|-XX:InitiatingHeapOccupancyPercent=45|-XX:InitiatingHeapOccupancyPercent=45",
                 "get|-Da=b|-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Da=b",
                 "get|-XX:+UseG1GC|-XX:+UseG1GC",
