@@ -33,6 +33,7 @@ final class CachePages {
     record IndexPage(long[] slab, int at) {}
 
     private final long maxBytes;
+    private final int firstPages;
     private final IntConsumer beforeAllocation;
     private ByteBuffer ringSlab = ByteBuffer.allocate(0);
     private long[] indexSlab = {};
@@ -43,9 +44,13 @@ final class CachePages {
     /** Each further try could cost a full collection. */
     private boolean isHeapFull;
 
-    /** {@code beforeAllocation} is told the bytes of each slab. */
-    CachePages(final long maxBytes, final IntConsumer beforeAllocation) {
+    /**
+     * @param firstPages how many pages of each kind an empty cache needs; the first slabs have no more
+     * @param beforeAllocation is told the bytes of each slab
+     */
+    CachePages(final long maxBytes, final int firstPages, final IntConsumer beforeAllocation) {
         this.maxBytes = maxBytes;
+        this.firstPages = firstPages;
         this.beforeAllocation = beforeAllocation;
     }
 
@@ -79,8 +84,12 @@ final class CachePages {
         return new IndexPage(indexSlab, nextIndexAt - LONGS);
     }
 
-    private int nextSlabBytes(final long presentBytes) {
-        final int bytes = Slabs.nextBytes(presentBytes, maxBytes, BYTES);
+    private int nextSlabBytes(final long bytesOfItsKind) {
+        final long missingPages = firstPages - bytesOfItsKind / BYTES;
+        // The last of the first pages gets a slab of its own. Otherwise the array's header would cost a further region.
+        final int bytes = missingPages > 0
+                ? (int) Math.max(1, missingPages - 1) * BYTES
+                : Slabs.nextLargeBytes(ringBytes + indexBytes, maxBytes, BYTES);
         beforeAllocation.accept(bytes);
         return bytes;
     }

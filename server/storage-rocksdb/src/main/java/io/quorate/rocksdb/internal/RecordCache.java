@@ -44,7 +44,7 @@ final class RecordCache {
     }
 
     RecordCache(final long maxBytes, final IntConsumer beforeAllocation) {
-        final CachePages pages = new CachePages(maxBytes, beforeAllocation);
+        final CachePages pages = new CachePages(maxBytes, SEGMENTS, beforeAllocation);
         final int pagesPerSegment = Math.toIntExact(maxBytes / SEGMENTS / CachePages.BYTES);
         Arrays.setAll(segments, number -> new Segment(new CacheSegment(pages, pagesPerSegment)));
     }

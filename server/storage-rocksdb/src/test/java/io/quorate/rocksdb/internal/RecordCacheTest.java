@@ -11,7 +11,9 @@ import io.quorate.ring.RingConfig;
 import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.ReplicaReply;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -176,6 +178,26 @@ final class RecordCacheTest {
 
         assertTrue(readAll(limited, 0, 10_000, 200) > 9_000);
         assertTrue(allocatedBytes <= limit + limit / 16, allocatedBytes + " bytes");
+    }
+
+    /** A heap of up to 2 GiB has regions of 1 MiB. G1 copies arrays below half of a region, and gives whole regions to the others. */
+    @ParameterizedTest
+    @CsvSource({"16, 0", "16, 200", "24, 200", "24, 8000", "64, 1000"})
+    void shouldLeaveG1LittleToCopyOrWasteWhenItGrowsToItsLimit(final long limitMib, final int valueBytes) {
+        final long limit = limitMib << 20;
+        final int regionBytes = 1 << 20;
+        final List<Integer> slabs = new ArrayList<>();
+        final RecordCache growing = new RecordCache(limit, slabs::add);
+
+        readAll(growing, 0, (int) (2 * limit / (valueBytes + 50)), valueBytes);
+
+        assertEquals(1, growing.fillLevel());
+        assertTrue(slabs.stream().mapToLong(bytes -> bytes).sum() <= limit + limit / 16, slabs::toString);
+        final long copiedBytes = slabs.stream()
+                .mapToLong(bytes -> bytes < regionBytes / 2 ? bytes : 0)
+                .sum();
+        assertTrue(copiedBytes < regionBytes, slabs::toString);
+        assertTrue(slabs.stream().noneMatch(bytes -> bytes % regionBytes == 0), "no space for a header: " + slabs);
     }
 
     @Test

@@ -23,9 +23,22 @@ public final class Slabs {
 
     /** The length of the next slab, in whole pages, for an owner that has so many bytes of slabs and may have {@code maxBytes}. */
     public static int nextBytes(final long presentBytes, final long maxBytes, final int pageBytes) {
+        return fittedBytes(presentBytes / GROWTH_SHARE, maxBytes, pageBytes);
+    }
+
+    /**
+     * The same for an owner that takes the largest slabs at once, since one pause would copy all smaller ones together. The last slabs are cut
+     * short, so the total stays within the limit plus a sixteenth.
+     */
+    public static int nextLargeBytes(final long presentBytes, final long maxBytes, final int pageBytes) {
+        final long leftPages = (maxBytes + maxBytes / LIMIT_SHARE - presentBytes) / pageBytes;
+        return (int) Math.min(fittedBytes(MAX_BYTES, maxBytes, pageBytes), Math.max(1, leftPages) * pageBytes);
+    }
+
+    private static int fittedBytes(final long wantedBytes, final long maxBytes, final int pageBytes) {
         final long largestBytes = Math.min(maxBytes / LIMIT_SHARE, Math.min(REGION_BYTES, MAX_BYTES));
-        final long wantedBytes = Long.highestOneBit(Math.min(presentBytes / GROWTH_SHARE, largestBytes));
+        final long bytes = Long.highestOneBit(Math.min(wantedBytes, largestBytes));
         // One page less than a power of two leaves space for the array's header.
-        return Math.max(1, (int) (wantedBytes / pageBytes) - 1) * pageBytes;
+        return Math.max(1, (int) (bytes / pageBytes) - 1) * pageBytes;
     }
 }

@@ -11,7 +11,7 @@ class SlabsTest {
     private static final int LARGEST_COPIED_BYTES = 512 << 10;
 
     @Test
-    void shouldLeaveLittleToCopyWhenTheOwnerIsTheCacheOfTheSmallestHeap() {
+    void shouldLeaveLittleToCopyWhenTheOwnerHasALowLimit() {
         final long maxBytes = 24 << 20;
         long presentBytes = 0;
         long copiedBytes = 0;
