@@ -1,5 +1,6 @@
 package io.quorate.bench.internal;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -29,20 +30,32 @@ record Allocation(String name, double allowed, double bytes, double us) {
     private static final String UNIT = "ns/op";
     private static final double NS_PER_US = 1_000;
 
-    /** The mean of some iterations of a benchmark that reports the average time of an operation. */
-    static Allocation mean(final String name, final double allowed, final List<IterationResult> iterations) {
-        double bytes = 0;
-        double us = 0;
-        for (final IterationResult iteration : iterations) {
-            if (!iteration.getScoreUnit().equals(UNIT)) {
-                throw new IllegalArgumentException(name + " reports " + iteration.getScoreUnit() + ", not " + UNIT);
-            }
-            bytes += bytesPerOperation(
-                    iteration.getSecondaryResults().get(RATE),
-                    iteration.getSecondaryResults().get(PER_OPERATION));
-            us += iteration.getPrimaryResult().getScore() / NS_PER_US;
+    /** One iteration of a benchmark that reports the average time of an operation. */
+    static Allocation of(final String name, final double allowed, final IterationResult iteration) {
+        if (!iteration.getScoreUnit().equals(UNIT)) {
+            throw new IllegalArgumentException(name + " reports " + iteration.getScoreUnit() + ", not " + UNIT);
         }
-        return new Allocation(name, allowed, bytes / iterations.size(), us / iterations.size());
+        final double bytes = bytesPerOperation(
+                iteration.getSecondaryResults().get(RATE),
+                iteration.getSecondaryResults().get(PER_OPERATION));
+        return new Allocation(name, allowed, bytes, iteration.getPrimaryResult().getScore() / NS_PER_US);
+    }
+
+    /**
+     * The iteration that decides: the one with the median bytes, unless one was not measured or exceeds its limit by more than
+     * {@code forgivenBytes} in all. A leak into an array that doubles shows in too few iterations to move the median.
+     */
+    static Allocation decisive(final List<Allocation> iterations, final long iterationUs, final double forgivenBytes) {
+        for (final Allocation iteration : iterations) {
+            final double excessBytes = (iteration.bytes - iteration.limitBytes()) * iterationUs / iteration.us;
+            if (Double.isNaN(excessBytes) || excessBytes > forgivenBytes) {
+                return iteration;
+            }
+        }
+        return iterations.stream()
+                .sorted(Comparator.comparingDouble(Allocation::bytes))
+                .toList()
+                .get(iterations.size() / 2);
     }
 
     /**

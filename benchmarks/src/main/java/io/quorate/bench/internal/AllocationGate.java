@@ -5,7 +5,6 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -35,18 +34,25 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  */
 public final class AllocationGate {
 
+    static final int WARMUP_ITERATIONS = 2;
+
     /** The last iteration includes the benchmark's tear-down, and is left out. */
-    private static final int ITERATIONS = 3;
+    private static final int ITERATIONS = 6;
 
     /** Silences warnings about JMH's use of Unsafe; older JVMs do not know the option. */
     private static final String UNSAFE_IN_SILENCE = "--sun-misc-unsafe-memory-access=allow";
 
-    private static final int WARMUP_ITERATIONS = 2;
     private static final int ITERATION_MS = 500;
 
     /**
+     * What an iteration may allocate beyond its limit, for work that a JVM does only once. The first call that takes 25 ms links the code that
+     * accounts for slow calls, which allocates about 270 KB, and on a busy machine that call may come at any time.
+     */
+    private static final int ONE_TIME_BYTES = 1 << 20;
+
+    /**
      * Benchmarks with this parameter use a network. Their pools grow whenever a replica lags further than ever before,
-     * which is no cost per operation. So they run longer, and their median iteration counts.
+     * which is no cost per operation. So they run longer, and only their median iteration counts.
      */
     private static final String IN_FLIGHT = "inFlight";
 
@@ -160,15 +166,12 @@ public final class AllocationGate {
         final String name = nameOf(fork.getParams());
         final Double allowed = baseline.allowedBytes().get(name);
         final double limit = allowed == null ? Double.NaN : allowed;
-        final List<IterationResult> counted = iterations.subList(0, iterations.size() - 1);
-        if (!hasGrowingPools(name)) {
-            return Allocation.mean(name, limit, counted);
-        }
-        return counted.stream()
-                .map(iteration -> Allocation.mean(name, limit, List.of(iteration)))
-                .sorted(Comparator.comparingDouble(Allocation::bytes))
-                .toList()
-                .get(counted.size() / 2);
+        return Allocation.decisive(
+                iterations.subList(0, iterations.size() - 1).stream()
+                        .map(iteration -> Allocation.of(name, limit, iteration))
+                        .toList(),
+                fork.getParams().getMeasurement().getTime().convertTo(TimeUnit.MICROSECONDS),
+                hasGrowingPools(name) ? Double.POSITIVE_INFINITY : ONE_TIME_BYTES);
     }
 
     private static String nameOf(final BenchmarkParams params) {

@@ -47,6 +47,15 @@ class AllocationGateTest {
     @Test
     @Tag("slow")
     @Tag("full")
+    void shouldForgiveOnlyALittleWhenABenchmarkAllocatesOnce() throws RunnerException {
+        final List<String> faults = check(Map.of("allocatesLittleOnce", 0.0, "allocatesMuchOnce", 0.0));
+        assertEquals(1, faults.size(), faults::toString);
+        assertTrue(faults.get(0).contains("AllocatingBenchmark.allocatesMuchOnce allocates"), faults::toString);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("full")
     void shouldFailWhenABenchmarkOfTheBaselineIsNotThere() throws RunnerException {
         final List<String> faults = check(Map.of("allocatesNothing", 0.0, "allocatesNothingYet", 0.0));
         assertEquals(1, faults.size(), faults::toString);

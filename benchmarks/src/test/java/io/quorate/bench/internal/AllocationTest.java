@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.Result;
@@ -49,6 +50,37 @@ class AllocationTest {
     void shouldAllowForTheBackgroundWhenOperationsAreSlow() {
         assertNull(new Allocation("b", 0, 1.5, 20).fault());
         assertFault("up to 1.500", new Allocation("b", 0, 1.51, 20));
+    }
+
+    @Test
+    void shouldPassWhenOnlyAFewIterationsAreALittleOverTheLimit() {
+        assertNull(decisiveOf(2_800, 1_930, 2_400, 1_920, 1_925).fault());
+    }
+
+    @Test
+    void shouldFailWhenMostIterationsAreOverTheLimit() {
+        assertFault("b allocates 2160.000 B/op", decisiveOf(2_170, 1_930, 1_920, 2_180, 2_160));
+    }
+
+    @Test
+    void shouldFailWhenOneIterationCouldNotBeMeasured() {
+        assertFault("could not be measured", decisiveOf(1_930, Double.NaN, 1_930, 1_930, 1_930));
+    }
+
+    @Test
+    void shouldFailWhenOneIterationExceedsTheLimitByMoreThanIsForgiven() {
+        assertNull(decisiveOf(1_930, 4_150, 1_930, 1_930, 1_930).fault());
+        assertFault("b allocates 4151.000 B/op", decisiveOf(1_930, 4_151, 1_930, 1_930, 1_930));
+    }
+
+    /** Each iteration has 500 operations, with a limit of 2,150.5 bytes, and is forgiven 2,000 more for each. */
+    private static Allocation decisiveOf(final double... bytes) {
+        return Allocation.decisive(
+                Arrays.stream(bytes)
+                        .mapToObj(each -> new Allocation("b", 2_100, each, 1_000))
+                        .toList(),
+                500_000,
+                1_000_000);
     }
 
     private static void assertFault(final String text, final Allocation allocation) {
