@@ -154,7 +154,7 @@
         </property>
       </activation>
       <properties>
-        <jib.to.tags>0.10.0</jib.to.tags>
+        <jib.to.tags>0.11.0</jib.to.tags>
       </properties>
     </profile>
   </profiles>

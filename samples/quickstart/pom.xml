@@ -12,7 +12,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
-    <quorate.version>0.10.0</quorate.version>
+    <quorate.version>0.11.0</quorate.version>
   </properties>
 
   <dependencyManagement>
@@ -80,7 +80,7 @@
       <id>plain-install</id>
       <activation>
         <file>
-          <missing>${user.home}/.m2/repository/io/quorate/quorate-client-core/0.10.0/quorate-client-core-0.10.0.jar</missing>
+          <missing>${user.home}/.m2/repository/io/quorate/quorate-client-core/0.11.0/quorate-client-core-0.11.0.jar</missing>
         </file>
       </activation>
       <properties>

@@ -13,7 +13,7 @@
     <spring-boot.version>4.2.0</spring-boot.version>
     <!-- Or 6.10.0. -->
     <shedlock.version>7.10.1</shedlock.version>
-    <quorate.version>0.10.0</quorate.version>
+    <quorate.version>0.11.0</quorate.version>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -141,7 +141,7 @@
       <id>plain-install</id>
       <activation>
         <file>
-          <missing>${user.home}/.m2/repository/io/quorate/quorate-client-core/0.10.0/quorate-client-core-0.10.0.jar</missing>
+          <missing>${user.home}/.m2/repository/io/quorate/quorate-client-core/0.11.0/quorate-client-core-0.11.0.jar</missing>
         </file>
       </activation>
       <properties>

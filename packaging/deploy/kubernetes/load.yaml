@@ -47,7 +47,7 @@ spec:
                   matchLabels: {app: quorate-load}
       containers:
         - name: generator
-          image: quorate:0.10.0
+          image: quorate:0.11.0
           args:
             - run
             - --target=quorate-0.quorate:7000,quorate-1.quorate:7000,quorate-2.quorate:7000

@@ -21,7 +21,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: init
-          image: quorate:0.10.0
+          image: quorate:0.11.0
           args:
             - cluster
             - init

@@ -60,7 +60,7 @@ spec:
                 matchLabels: {app: quorate}
       containers:
         - name: node
-          image: quorate:0.10.0
+          image: quorate:0.11.0
           env:
             - name: POD
               valueFrom:

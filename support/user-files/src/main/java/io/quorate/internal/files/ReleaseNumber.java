@@ -4,7 +4,7 @@ package io.quorate.internal.files;
 public final class ReleaseNumber {
 
     /** Of this code: one more than the last release in {@code config/releases}. */
-    public static final int CURRENT = 10;
+    public static final int CURRENT = 11;
 
     /** What a node reports that does not tell its release. */
     public static final int UNKNOWN = 0;
