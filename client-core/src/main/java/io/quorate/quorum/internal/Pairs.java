@@ -21,12 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pairs {
 
-    /** For a set without a prepare, on which nothing is built. */
-    private static final long[] NO_CLOCKS = {};
-
     private final Column promises = new Column();
     private final Column states = new Column();
-    private final long[] clocksMs = new long[OperationLimits.MAX_REPLICAS];
+    private final ReplicaClocks clocks = new ReplicaClocks();
     private final QueueAnswers queues = new QueueAnswers();
     private byte kind;
     private boolean isConditional;
@@ -171,6 +168,7 @@ final class Pairs {
         if (isQueued()) {
             queues.clear();
         }
+        clocks.clear();
         answeredMask = 0;
         grantedMask = 0;
         readMask = 0;
@@ -197,7 +195,7 @@ final class Pairs {
         } else if (kind == ReplicaRequest.READ_PAIR) {
             readMask |= 1 << replica;
         }
-        clocksMs[replica] = reply.nodeWallMs();
+        clocks.add(replica, reply.nodeWallMs());
         answeredMask |= 1 << replica;
         if (isAbsent && Long.compareUnsigned(reply.previousTimestamp(), purgedUpTo) > 0) {
             purgedUpTo = reply.previousTimestamp();
@@ -254,11 +252,7 @@ final class Pairs {
     }
 
     private long latestBallotMs() {
-        long slowestMs = Long.MAX_VALUE;
-        for (int rest = answeredMask; rest != 0; rest &= rest - 1) {
-            slowestMs = Math.min(slowestMs, clocksMs[Integer.numberOfTrailingZeros(rest)]);
-        }
-        return Clocks.followFromMs(ownMs, slowestMs) + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
+        return Clocks.followFromMs(ownMs, clocks.slowestMs()) + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
     }
 
     private long outbidTimestamp() {
@@ -273,7 +267,7 @@ final class Pairs {
         return Long.compareUnsigned(promise, state) > 0 ? promise : state;
     }
 
-    PhaseResult.Answered result(final Findings found, final long nowNs) {
+    PhaseResult.Answered result(final Findings found, final int majority, final long nowNs) {
         final int promiser = promises.highest(answeredMask);
         final Version promise =
                 isGranted ? Version.NONE : new Version(promises.timestamps[promiser], promises.writerIds[promiser]);
@@ -291,24 +285,14 @@ final class Pairs {
                         && states.compare(states.highest(answeredMask), promise.timestamp(), promise.writerId()) < 0,
                 outbidTimestamp(),
                 purgedUpTo,
-                isShortSet ? new Clocks(NO_CLOCKS, askedNs, nowNs) : clocks(nowNs),
+                clocks.result(majority, isQueued() ? queues : null, ownMs, askedNs, nowNs),
                 fate,
                 (byte) (isQueued() ? queues.marks() : 0));
     }
 
-    private Clocks clocks(final long nowNs) {
-        if (isQueued()) {
-            return queues.clocks(clocksMs, answeredMask, nowNs);
-        }
-        final long[] clocks = new long[Integer.bitCount(answeredMask)];
-        int count = 0;
-        for (int rest = answeredMask; rest != 0; rest &= rest - 1) {
-            final long clockMs = clocksMs[Integer.numberOfTrailingZeros(rest)];
-            if (clockMs != 0) {
-                clocks[count++] = clockMs;
-            }
-        }
-        return Clocks.ofFirst(count, clocks, askedNs, nowNs);
+    /** See {@link ReplicaClocks#consult}. Nothing is built on a set without a prepare, so it needs no clocks. */
+    int consultClocks(final int replicaCount, final long nowNs, final Effects out) {
+        return isShortSet ? 0 : clocks.consult(replicaCount, nowNs - askedNs, out);
     }
 
     private static Version versionOf(final Held state) {

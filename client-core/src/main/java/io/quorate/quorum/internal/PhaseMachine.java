@@ -28,6 +28,9 @@ public final class PhaseMachine implements QuorumMachine {
 
     private static final long LONGEST_WAIT_FOR_ALL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** Only a client that has not heard a replica lately waits for its clock, so this may include the time to connect. */
+    private static final long LONGEST_WAIT_FOR_CLOCK_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private PhaseMachine() {}
 
     /**
@@ -69,7 +72,7 @@ public final class PhaseMachine implements QuorumMachine {
      * @return the answer of its majority
      */
     public static PhaseResult.Answered resultOf(final OperationState op) {
-        return pairsOf(op).result(op.found, op.nowNs());
+        return pairsOf(op).result(op.found, op.confirmCount, op.nowNs());
     }
 
     @Override
@@ -127,7 +130,7 @@ public final class PhaseMachine implements QuorumMachine {
 
     @Override
     public void onTick(final OperationState op, final Effects out) {
-        if (op.decision == Decision.NONE && pairsOf(op).isGranted) {
+        if (op.decision == Decision.NONE && (pairsOf(op).isGranted || pairsOf(op).isFoundChosen)) {
             // It has won, so a late timer must not fail it.
             awaitMajority(op, out);
         }
@@ -168,11 +171,14 @@ public final class PhaseMachine implements QuorumMachine {
         final int confirmations = pairs.confirmations(op.found.candidate);
         pairs.isGranted = quorums.areMet(grants, op.required);
         pairs.isFoundChosen = quorums.areMet(confirmations, op.required);
+        final int unknownClocks = pairs.consultClocks(op.n, op.nowNs(), out);
         if (pairs.isGranted && pairs.showsKeptBase() && awaitsAll(op, out)) {
             return;
         }
         if (pairs.isGranted || pairs.isFoundChosen) {
-            op.decide(Decision.OK, out);
+            if (unknownClocks == 0 || !awaits(op, unknownClocks & round.openMask(), LONGEST_WAIT_FOR_CLOCK_NS, out)) {
+                op.decide(Decision.OK, out);
+            }
             return;
         }
         final int blocked = pairs.blocked();
@@ -231,11 +237,15 @@ public final class PhaseMachine implements QuorumMachine {
      * and so is not in doubt: see {@link io.quorate.quorum.internal.atomic.AcceptFate}.
      */
     private static boolean awaitsAll(final OperationState op, final Effects out) {
-        if (op.sender.healthyAmong(roundOf(op).firstAttemptMask()) == 0) {
+        return awaits(op, roundOf(op).firstAttemptMask(), LONGEST_WAIT_FOR_ALL_NS, out);
+    }
+
+    /** Whether a phase that has won still waits for the healthy ones of some replicas. */
+    private static boolean awaits(final OperationState op, final int replicas, final long atMostNs, final Effects out) {
+        if (op.sender.healthyAmong(replicas) == 0) {
             return false;
         }
-        return waits(op, Math.min(LONGEST_WAIT_FOR_ALL_NS, (op.sender.deadlineNs - op.nowNs()) / 2), out)
-                && !op.sender.isOverdue();
+        return waits(op, Math.min(atMostNs, (op.sender.deadlineNs - op.nowNs()) / 2), out) && !op.sender.isOverdue();
     }
 
     private static Round roundOf(final OperationState op) {

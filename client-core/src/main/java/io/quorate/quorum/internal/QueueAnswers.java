@@ -1,6 +1,5 @@
 package io.quorate.quorum.internal;
 
-import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.internal.fields.TurnFields;
 import io.quorate.version.internal.HybridLogicalClock;
@@ -52,17 +51,18 @@ final class QueueAnswers {
         return last;
     }
 
-    /** The clocks as if all replicas had just answered, and held nothing. Otherwise a TTL would grow by the wait. */
-    Clocks clocks(final long[] clocksMs, final int replicas, final long nowNs) {
-        final long[] advancedMs = new long[Integer.bitCount(replicas)];
+    long msSinceAnswer(final int replica, final long nowNs) {
+        return TimeUnit.NANOSECONDS.toMillis(nowNs - arrivedNs[replica]);
+    }
+
+    /** How old the clocks of some replicas may be, once each is advanced by {@link #msSinceAnswer}. */
+    long uncertainNs(final int replicas, final long nowNs) {
         long uncertainNs = 0;
-        int count = 0;
         for (int rest = replicas; rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
             final long sinceNs = nowNs - arrivedNs[replica];
-            advancedMs[count++] = clocksMs[replica] + TimeUnit.NANOSECONDS.toMillis(sinceNs);
             uncertainNs = Math.max(uncertainNs, roundTripsNs[replica] + sinceNs % TimeUnit.MILLISECONDS.toNanos(1));
         }
-        return Clocks.ofFirst(count, advancedMs, nowNs - uncertainNs, nowNs);
+        return uncertainNs;
     }
 }

@@ -79,16 +79,11 @@ final class Claim {
 
     void release() {
         final Instant until = heldUntil;
-        final long beganNs = System.nanoTime();
-        if (until != null && Duration.ofNanos(beganNs - grantedNs).compareTo(minimumHold) < 0) {
-            final AtomicValue kept =
-                    write(own -> keys.withExpiry(until).replace(key, owner, Objects.requireNonNull(own)));
-            // An expiry after the minimum hold is the cluster's time, overestimated by up to the time of the call.
-            final Duration error = SHORTEST_TTL.plusNanos(System.nanoTime() - beganNs);
-            if (kept.expiresAt() == null || !kept.expiresAt().isAfter(until.plus(error))) {
-                return;
-            }
-            granted = kept.version();
+        if (until != null && Duration.ofNanos(System.nanoTime() - grantedNs).compareTo(minimumHold) < 0) {
+            // The expiry in the answer cannot tell that the minimum hold is over: one wrong clock may have made it
+            // late.
+            write(own -> keys.withExpiry(until).replace(key, owner, Objects.requireNonNull(own)));
+            return;
         }
         keys.release(key, owner);
     }

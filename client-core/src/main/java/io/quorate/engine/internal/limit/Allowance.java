@@ -183,7 +183,7 @@ public final class Allowance {
         if (counter == null || counter.expiresAtMs() == AtomicStates.NEVER) {
             return new PermitDecision(rest > 0, rest, 0, NO_WINDOW);
         }
-        final long leftMs = counter.expiresAtMs() - read.found().clocks().earliestMs(nowNs, env.wallMs());
+        final long leftMs = counter.expiresAtMs() - read.found().clocks().earliestMs(nowNs);
         return new PermitDecision(
                 rest > 0, rest, TimeUnit.MILLISECONDS.toNanos(Math.max(0, leftMs)), counter.expiresAtMs());
     }
@@ -200,9 +200,8 @@ public final class Allowance {
     }
 
     private void noteEnd(final PermitRequest request, final Clocks clocks, final long nowNs) {
-        final long ownMs = env.wallMs();
-        earliestEndNs = nowNs + TimeUnit.MILLISECONDS.toNanos(window - clocks.latestMs(nowNs, ownMs));
-        latestEndNs = nowNs + TimeUnit.MILLISECONDS.toNanos(window - clocks.earliestMs(nowNs, ownMs));
+        earliestEndNs = nowNs + TimeUnit.MILLISECONDS.toNanos(window - clocks.latestMs(nowNs));
+        latestEndNs = nowNs + TimeUnit.MILLISECONDS.toNanos(window - clocks.earliestMs(nowNs));
         checkNs = nowNs + CHECK_NS;
         askedNs = request.askedNs();
         askedMs = request.askedMs();

@@ -45,7 +45,7 @@ public record Reading(KeyState state, Version version, OptionalLong expiresNs) {
                 ? new KeyState(null, null, true, AtomicStates.NEVER)
                 : new KeyState(entry.value(), entry.version(), true, entry.expiresAtMs());
         final long nowNs = env.nowNs();
-        final long leftMs = state.expiresAtMs() - verdict.found().clocks().latestMs(nowNs, env.wallMs());
+        final long leftMs = state.expiresAtMs() - verdict.found().clocks().latestMs(nowNs);
         return new Reading(
                 state,
                 verdict.found().version(),

@@ -167,7 +167,8 @@ public final class PhaseStart {
                 near += Math.abs(HybridLogicalClock.wallMsOf(ballot.timestamp()) - clockMs) <= MAX_SKEW_MS ? 1 : 0;
             }
         }
-        return near > ring.replicaCount() / 2 ? Clocks.latestMs(known, clocksMs, nowMs) : KeyEffects.NEEDS_PREPARE;
+        final int majority = ring.replicaCount() / 2 + 1;
+        return near >= majority ? Clocks.latestMs(clocksMs, known, majority) : KeyEffects.NEEDS_PREPARE;
     }
 
     /** Replicas refuse a flag that they do not know. */

@@ -1,5 +1,6 @@
 package io.quorate.quorum.internal.atomic;
 
+import io.quorate.error.QuorateException;
 import io.quorate.transport.AtomicStates;
 import io.quorate.version.Version;
 import java.util.List;
@@ -25,9 +26,9 @@ record Attempt(Version version, Envelope state, List<Proposal> proposals, Verdic
     static Attempt of(
             final Base base, final List<Proposal> proposals, final @Nullable Attempt adopted, final KeyEffects out) {
         final Lineage lineage = base.state().lineage();
-        final long latestMs = base.clocks().latestMs(out.nowNs(), out.wallMs());
-        final Found found = new Found(
-                base.state(), base.version(), base.clocks().earliestMs(out.nowNs(), out.wallMs()), base.clocks());
+        final long latestMs = base.clocks().latestMs(out.nowNs());
+        final Found found =
+                new Found(base.state(), base.version(), base.clocks().earliestMs(out.nowNs()), base.clocks());
         Entry entry = found.hasExpired() ? null : base.state().entry();
         final Verdict[] verdicts = new Verdict[proposals.size()];
         Version step = base.step();
@@ -35,7 +36,7 @@ record Attempt(Version version, Envelope state, List<Proposal> proposals, Verdic
             Verdict verdict = adopted == null ? null : adopted.verdictOf(proposals.get(i));
             if (verdict == null) {
                 final Version next = Ballots.nextStep(step);
-                verdict = apply(proposals.get(i).change, entry, next, latestMs, found);
+                verdict = apply(proposals.get(i), entry, next, latestMs, found);
                 entry = verdict.after();
                 step = verdict.isApplied() ? next : step;
             }
@@ -78,28 +79,29 @@ record Attempt(Version version, Envelope state, List<Proposal> proposals, Verdic
     }
 
     /** The verdict of an operation that leaves a chosen state as it is; null if it would change it. */
-    static @Nullable Verdict ifUnchanged(final Change change, final Found chosen) {
-        final Verdict verdict = apply(change, chosen.state().entry(), Version.NONE, chosen.nowMs(), chosen);
+    static @Nullable Verdict ifUnchanged(final Proposal proposal, final Found chosen) {
+        final Verdict verdict = apply(proposal, chosen.state().entry(), Version.NONE, chosen.nowMs(), chosen);
         return verdict.isApplied() ? null : verdict;
     }
 
     static Verdict apply(
-            final Change change,
+            final Proposal proposal,
             final @Nullable Entry present,
             final Version step,
             final long nowMs,
             final Found found) {
         final Change.Edit edit;
         try {
-            edit = change.editOf(present, step);
+            edit = proposal.change.editOf(present, step);
         } catch (final StepAborted aborted) {
             throw aborted;
         } catch (final Throwable fault) {
             // The user's function must not take the other operations of the round with it.
             return new Verdict(false, present, present, found, fault);
         }
-        if (edit == null) {
-            return new Verdict(false, present, present, found, null);
+        final QuorateException refusal = edit == null ? null : proposal.refusalOf(proposal.change, present, edit);
+        if (edit == null || refusal != null) {
+            return new Verdict(false, present, present, found, refusal);
         }
         final byte[] value = edit.value();
         final Entry next = value == null ? null : new Entry(value, step, expiryOf(edit, present, nowMs));

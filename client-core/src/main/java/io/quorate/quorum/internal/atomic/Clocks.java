@@ -5,15 +5,15 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the replicas' wall clocks said during a phase. Expiry goes by the median of these and the client's own clock, so
- * one wrong clock expires nothing early. A client on a replica's machine shares its clock, which then counts twice.
+ * What the replicas' wall clocks have said. A time has come once a majority of a key's replicas have reached it, so one wrong clock expires
+ * nothing early. The client's own clock has no vote, since the client may share its machine with a replica.
  *
- * @param replicaMs their readings in ascending order, in milliseconds since 1970
+ * @param lowMs it was at least this late at {@code answeredNs}, in milliseconds since 1970
+ * @param highMs it was at most this late at {@code askedNs}
  * @param askedNs no reading was taken before this instant
  * @param answeredNs none was taken after this one
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared
-public record Clocks(long[] replicaMs, long askedNs, long answeredNs) {
+public record Clocks(long lowMs, long highMs, long askedNs, long answeredNs) {
 
     private static final long MAX_DISAGREEMENT_MS = 250;
 
@@ -28,11 +28,16 @@ public record Clocks(long[] replicaMs, long askedNs, long answeredNs) {
         return Math.abs(wallMs - TimeUnit.NANOSECONDS.toMillis(monotonicNs)) < MAX_DISAGREEMENT_MS;
     }
 
-    /** From the first readings of an array, which it sorts and may keep. */
-    public static Clocks ofFirst(final int count, final long[] readingsMs, final long askedNs, final long answeredNs) {
+    /** The latest time that a majority has surely reached, by the first readings of an array. It sorts them. */
+    public static long lowOf(final long[] readingsMs, final int count, final int majority) {
         Arrays.sort(readingsMs, 0, count);
-        return new Clocks(
-                count == readingsMs.length ? readingsMs : Arrays.copyOf(readingsMs, count), askedNs, answeredNs);
+        return readingsMs[Math.max(0, count - majority)];
+    }
+
+    /** The earliest time that a majority has surely not passed, by the first readings of an array. It sorts them. */
+    public static long highOf(final long[] readingsMs, final int count, final int majority) {
+        Arrays.sort(readingsMs, 0, count);
+        return readingsMs[Math.min(count, majority) - 1];
     }
 
     /**
@@ -44,37 +49,22 @@ public record Clocks(long[] replicaMs, long askedNs, long answeredNs) {
     }
 
     /** Whether replicas take a ballot with this timestamp now. */
-    boolean allows(final long timestamp, final long nowNs, final long ownMs) {
-        return HybridLogicalClock.wallMsOf(timestamp) - earliestMs(nowNs, ownMs)
-                < HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
+    boolean allows(final long timestamp, final long nowNs) {
+        return HybridLogicalClock.wallMsOf(timestamp) - earliestMs(nowNs) < HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
     }
 
     /** A lower bound of the cluster's present time. Expiry is checked against it, so that nothing expires early. */
-    public long earliestMs(final long nowNs, final long ownMs) {
-        return rankedNow(replicaMs.length / 2, nowNs - answeredNs, ownMs);
+    public long earliestMs(final long nowNs) {
+        return lowMs + TimeUnit.NANOSECONDS.toMillis(nowNs - answeredNs);
     }
 
     /** An upper bound of the cluster's present time. A TTL counts from it, so that it is never cut short. */
-    public long latestMs(final long nowNs, final long ownMs) {
-
-        return rankedNow((replicaMs.length + 1) / 2, nowNs - askedNs, ownMs) + ROUNDING_MS;
+    public long latestMs(final long nowNs) {
+        return highMs + TimeUnit.NANOSECONDS.toMillis(nowNs - askedNs) + ROUNDING_MS;
     }
 
     /** The same for the first readings of an array, which are of this instant. It sorts them. */
-    public static long latestMs(final int count, final long[] readingsMs, final long ownMs) {
-        Arrays.sort(readingsMs, 0, count);
-        return ranked((count + 1) / 2, count, readingsMs, ownMs) + ROUNDING_MS;
-    }
-
-    /** The clock with this rank among all, the client's included. */
-    private long rankedNow(final int rank, final long sinceNs, final long ownMs) {
-        final long sinceMs = TimeUnit.NANOSECONDS.toMillis(sinceNs);
-        return ranked(rank, replicaMs.length, replicaMs, ownMs - sinceMs) + sinceMs;
-    }
-
-    private static long ranked(final int rank, final int count, final long[] sortedMs, final long ownMs) {
-        final long atLeastMs = rank == 0 ? Long.MIN_VALUE : sortedMs[rank - 1];
-        final long atMostMs = rank == count ? Long.MAX_VALUE : sortedMs[rank];
-        return Math.max(atLeastMs, Math.min(ownMs, atMostMs));
+    public static long latestMs(final long[] readingsMs, final int count, final int majority) {
+        return highOf(readingsMs, count, majority) + ROUNDING_MS;
     }
 }

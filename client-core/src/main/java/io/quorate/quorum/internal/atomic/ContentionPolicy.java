@@ -177,7 +177,7 @@ final class ContentionPolicy {
      */
     private void outbidNextBallot(final PhaseResult.Answered read, final KeyEffects out) {
         final long next = Ballots.laterBy(read.outbidTimestamp(), LEAD_ROUND_TRIPS * out.roundTripNs());
-        if (read.clocks().allows(next, out.nowNs(), out.wallMs())) {
+        if (read.clocks().allows(next, out.nowNs())) {
             outbid(next);
         }
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record Found(Envelope state, Version version, long nowMs, Clocks clocks) {
 
     /** For an operation that has not looked. */
-    static final Found NOTHING = new Found(Envelope.UNKNOWN, Version.NONE, 0, new Clocks(new long[0], 0, 0));
+    static final Found NOTHING = new Found(Envelope.UNKNOWN, Version.NONE, 0, new Clocks(0, 0, 0, 0));
 
     /** A holder of release 5 releases by a tombstone, at most this long after its ballot. */
     private static final long LATEST_RELEASE_MS = 10_000;
@@ -26,7 +26,7 @@ public record Found(Envelope state, Version version, long nowMs, Clocks clocks) 
         final Envelope state = bytes == null ? Envelope.UNKNOWN : Envelope.decode(bytes, read.version());
         return state == null
                 ? null
-                : new Found(state, read.version(), read.clocks().earliestMs(out.nowNs(), out.wallMs()), read.clocks());
+                : new Found(state, read.version(), read.clocks().earliestMs(out.nowNs()), read.clocks());
     }
 
     /** Only a write completes an expiry, so that no client sees the value again, whatever its clock says. */

@@ -37,8 +37,7 @@ final class OpenRound {
             sinceNs = out.nowNs();
         }
         ageNs = out.nowNs() - sinceNs;
-        ballotAgeNs = TimeUnit.MILLISECONDS.toNanos(
-                read.clocks().earliestMs(out.nowNs(), out.wallMs()) - Ballots.wallMsOf(step));
+        ballotAgeNs = TimeUnit.MILLISECONDS.toNanos(read.clocks().earliestMs(out.nowNs()) - Ballots.wallMsOf(step));
     }
 
     /** For how long it was seen to stand still. */

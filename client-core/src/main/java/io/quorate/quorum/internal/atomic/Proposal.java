@@ -1,5 +1,6 @@
 package io.quorate.quorum.internal.atomic;
 
+import io.quorate.error.QuorateException;
 import io.quorate.transport.internal.fields.SpaceShare;
 import io.quorate.version.Version;
 import java.util.ArrayList;
@@ -21,6 +22,10 @@ public class Proposal extends Chain.Link<Proposal> {
 
     /** The highest ballot that a get had seen when it asked for a round. */
     long outbidTimestamp;
+
+    /** Set once replicas have refused a get the round that it has asked for. */
+    @Nullable
+    QuorateException refusedRound;
 
     public Proposal(final Change change, final long beginNs, final long timeoutNs) {
         this.change = change;
@@ -60,6 +65,12 @@ public class Proposal extends Chain.Link<Proposal> {
 
     /** Null unless it writes a value that replicas may refuse long before they are full. */
     protected @Nullable SpaceShare share() {
+        return null;
+    }
+
+    /** Why it must not make an edit that its change has asked for, or null. */
+    protected @Nullable QuorateException refusalOf(
+            final Change asked, final @Nullable Entry present, final Change.Edit edit) {
         return null;
     }
 

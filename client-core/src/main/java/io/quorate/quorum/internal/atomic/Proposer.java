@@ -2,6 +2,7 @@ package io.quorate.quorum.internal.atomic;
 
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
+import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.UnsupportedException;
 import io.quorate.quorum.internal.atomic.ContentionPolicy.Next;
 import io.quorate.transport.AtomicStates;
@@ -406,7 +407,7 @@ public final class Proposer implements KeyMachine {
                         (mayHaveAttempts && proposal.change.kind().settles())
                                         || (chosen.state().entry() == null && !proposal.change.isReady())
                                 ? null
-                                : Attempt.ifUnchanged(proposal.change, chosen);
+                                : Attempt.ifUnchanged(proposal, chosen);
                 if (verdict == null) {
                     return;
                 }
@@ -513,11 +514,20 @@ public final class Proposer implements KeyMachine {
             return;
         }
         for (final Proposal proposal : ended.proposals()) {
-            if (proposal.attempts.isEmpty() || !failed.error().retryable()) {
+            if (proposal.isGet() && isDenied(failed.error()) && waiting.contains(proposal)) {
+                proposal.refusedRound = failed.error();
+                drop(proposal);
+                out.read(proposal);
+            } else if (proposal.attempts.isEmpty() || !failed.error().retryable()) {
                 fail(proposal, KeyEffects.Reason.REPLICAS, out);
             }
         }
         follow(policy.afterFailure(), out);
+    }
+
+    /** Only a lack of permission makes a missed quorum final. */
+    private static boolean isDenied(final QuorateException error) {
+        return error instanceof QuorumNotMetException && !error.retryable();
     }
 
     /** Forgets an attempt that no replica has stored. */

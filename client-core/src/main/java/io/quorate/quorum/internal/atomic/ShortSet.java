@@ -65,7 +65,7 @@ final class ShortSet {
                 return null;
             }
             step = Ballots.nextStep(step);
-            verdicts[i] = Attempt.apply(sets.get(i).change, null, step, latestMs, Found.NOTHING);
+            verdicts[i] = Attempt.apply(sets.get(i), null, step, latestMs, Found.NOTHING);
         }
         for (int i = 0; i < verdicts.length; i++) {
             sets.get(i).hasSkippedPrepare = true;

@@ -101,7 +101,7 @@ final class Turns {
                 sinceNs
                         + Math.floorMod(out.random(), out.roundTripNs() / 4 + 1)
                         + (losses < LOSSES_BEFORE_LEAD ? 0 : leadNs));
-        return lastClocks.allows(next, out.nowNs(), out.wallMs()) ? next : lastTimestamp;
+        return lastClocks.allows(next, out.nowNs()) ? next : lastTimestamp;
     }
 
     boolean needsRead() {

@@ -50,6 +50,24 @@ final class AtomicBugs {
                             "entry = entry == null ? null : new Entry(entry.value(), base.step(), entry.expiresAtMs());"
                                     + " final Verdict[] verdicts = new")),
 
+            // Clocks.
+            bug(
+                    "TTL_STARTS_BY_THE_SLOWEST_CLOCK",
+                    script(WrongMachineTest.class, "shouldNeverGiveALeaseTwoHoldersWhenOneMachineHasAWrongClock"),
+                    in("Clocks", "readingsMs[Math.min(count, majority) - 1]", "readingsMs[0]")),
+            bug(
+                    "TTL_ENDS_BY_THE_FASTEST_CLOCK",
+                    script(WrongMachineTest.class, "shouldNeverGiveALeaseTwoHoldersWhenOneMachineHasAWrongClock"),
+                    in("Clocks", "readingsMs[Math.max(0, count - majority)]", "readingsMs[count - 1]")),
+            bug(
+                    "THIRD_CLOCK_NOT_RECALLED",
+                    script(WrongMachineTest.class, "shouldEndATtlOnTimeWhenTheThirdNodeHasBeenHeardLately"),
+                    in("ReplicaClocks", "out.recentClockOf(replica)", "null")),
+            bug(
+                    "THIRD_CLOCK_NOT_AWAITED",
+                    script(WrongMachineTest.class, "shouldWaitForTheThirdClockWhenTwoDisagreeAndItIsUnknown"),
+                    in("PhaseMachine", "unknownClocks == 0 ||", "true ||")),
+
             // Gets.
             bug("GET_UNCONFIRMED", seed("atomic", 3), in("Reader", "if (read.isWon())", "if (true)")),
             bug(
@@ -387,7 +405,7 @@ final class AtomicBugs {
                     script(
                             AtomicScriptsTest.class,
                             "shouldNotUncoverAnOlderValueWhenANewerOneExpiresWithoutOneReplica"),
-                    in("ExpirySweep", "after.timestamp(), after.writerId()", "state.timestamp(), state.writerId()"),
+                    in("Expiry", "after.timestamp(), after.writerId()", "timestamp, writerId"),
                     in("ExpirySweep", "store.put(", "store.drop(")),
             bug(
                     "STEP_AFTER_EXPIRY",

@@ -49,7 +49,7 @@ final class SetBugs {
             bug(
                     "ONE_CLOCK_IS_ENOUGH",
                     script(SetScriptsTest.class, "shouldPlantNoStateWhenItSharesAWrongClockWithANode"),
-                    in("PhaseStart", "near > ring.replicaCount() / 2", "true"),
+                    in("PhaseStart", "near >= majority", "true"),
                     in("PeerClocks", "versionMs <= admittedMs ||", "true ||")),
             bug(
                     "TTL_BY_THE_OWN_CLOCK",

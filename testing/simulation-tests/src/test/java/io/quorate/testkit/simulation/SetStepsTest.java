@@ -88,7 +88,7 @@ final class SetStepsTest implements KeyEffects {
                         false,
                         held.timestamp(),
                         0,
-                        new Clocks(new long[0], nowNs, nowNs),
+                        new Clocks(wallMs(), wallMs(), nowNs, nowNs),
                         null,
                         (byte) 0),
                 this);

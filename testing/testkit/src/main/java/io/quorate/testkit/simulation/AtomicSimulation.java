@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>What is checked.</b> All that {@link AtomicChecker} checks, whatever the quorums and the consistency level are.
  * Every operation ends once and by its deadline. After healing, every client can read and write every key, and has
- * nothing left in flight. Expiry must be on time unless several clocks have been wrong.
+ * nothing left in flight. Expiry must not be early unless several nodes have had wrong clocks, and not late unless one has.
  *
  * <p><b>Threads.</b> Everything runs on the calling thread. <b>Guarantee.</b> The same seed gives the same run.
  */
@@ -72,6 +72,9 @@ public final class AtomicSimulation {
     private static final long SHORT_REST_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long WRONG_BY_NS = TimeUnit.HOURS.toNanos(1);
+
+    /** No fault sets a clock further off, at the start of a TTL and at its end together. */
+    private static final long WRONGEST_CLOCK_NS = 4 * WRONG_BY_NS;
 
     /** Longer than a phase and a pause of its client together, twice: at the write, and at the read. */
     private static final long LATEST_EXPIRY_NS = TimeUnit.SECONDS.toNanos(15);
@@ -308,16 +311,14 @@ public final class AtomicSimulation {
         final long wrongNodes = cluster.nodes().stream()
                 .filter(node -> node.clock().hasBeenWrong())
                 .count();
-        final long wrongClients = cluster.clientClocks().stream()
-                .filter(SimulatedClock::hasBeenWrong)
-                .count();
-        // A single replica's clock is a majority by itself.
-        final boolean isOnTime = wrongNodes + wrongClients == 0
-                || (options.replicationFactor() > 1 && (wrongNodes == 0 || wrongNodes + wrongClients == 1));
+        // A single replica's clock is a majority by itself. No client's clock counts.
+        if (wrongNodes > (options.replicationFactor() > 1 ? 1 : 0)) {
+            return AtomicChecker.Expiry.ANY_TIME;
+        }
         final long skewNs = 2 * TimeUnit.MILLISECONDS.toNanos(options.maxSkewMs());
-        return isOnTime
-                ? new AtomicChecker.Expiry(skewNs + TICKS_NS, skewNs + LATEST_EXPIRY_NS)
-                : AtomicChecker.Expiry.ANY_TIME;
+        // A client that knows only a right clock and a wrong one cannot tell which is which, and ends a TTL late.
+        return new AtomicChecker.Expiry(
+                skewNs + TICKS_NS, skewNs + LATEST_EXPIRY_NS + (wrongNodes == 0 ? 0 : WRONGEST_CLOCK_NS));
     }
 
     /** Most seeds pause only briefly, because repairs make a long pause expensive to simulate. */

@@ -38,6 +38,9 @@ public final class PeerClocks {
     /** By member: its wall clock minus this node's monotonic one, at most. */
     private final Map<String, Long> leadsMs = new TreeMap<>();
 
+    /** The same, at least. */
+    private final Map<String, Long> leastLeadsMs = new TreeMap<>();
+
     private int peerCount;
     private long highestLeadMs;
     private long nextAskNs;
@@ -61,6 +64,8 @@ public final class PeerClocks {
     /** Takes the clock in an answer; 0 if its release tells none. */
     public synchronized void heard(final String member, final long wallMs, final long askedNs) {
         leadsMs.put(member, wallMs - TimeUnit.NANOSECONDS.toMillis(askedNs - startNs));
+        // Both readings of the monotonic clock are rounded down.
+        leastLeadsMs.put(member, wallMs - monotonicMs() - 1);
         update();
     }
 
@@ -68,6 +73,7 @@ public final class PeerClocks {
     public synchronized void setPeers(final Collection<String> members) {
         peerCount = members.size();
         leadsMs.keySet().retainAll(members);
+        leastLeadsMs.keySet().retainAll(members);
         update();
     }
 
@@ -107,6 +113,12 @@ public final class PeerClocks {
         final boolean isDue = env.nowNs() - nextAskNs >= 0;
         nextAskNs = isDue ? env.nowNs() + ASK_GAP_NS : nextAskNs;
         return isDue;
+    }
+
+    /** A time that another member's clock has surely reached; 0 if it has never answered. */
+    public synchronized long earliestMs(final String member) {
+        final Long leadMs = leastLeadsMs.get(member);
+        return leadMs == null ? 0 : leadMs + monotonicMs();
     }
 
     /** How far the own clock is ahead of the median of all members; negative if it is behind. */
