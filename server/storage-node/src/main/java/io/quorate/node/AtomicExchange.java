@@ -69,6 +69,9 @@ final class AtomicExchange implements ReplySink {
     /** Null unless the key has a queue. */
     private @Nullable TurnRequest turn;
 
+    /** Null unless it is the read of a client that may not write, and has yet to see the state. */
+    private @Nullable ReaderExpiry expiry;
+
     /** Copies what it needs of a request that the node has checked. */
     AtomicExchange(
             final StorageEngine engine,
@@ -104,6 +107,11 @@ final class AtomicExchange implements ReplySink {
 
     long keyHash() {
         return keyHash;
+    }
+
+    /** Lets a read write the expiry of the state that it finds. */
+    void expireBy(final ReaderExpiry rule) {
+        expiry = rule;
     }
 
     void start() {
@@ -238,6 +246,9 @@ final class AtomicExchange implements ReplySink {
     @Override
     public void onReply(final NodeReply reply) {
         try {
+            if (expiry != null && beginsExpiry(expiry, reply)) {
+                return;
+            }
             // A store that was put off or repeated has lost its place in the engine's order.
             final boolean hasKeptItsPlace = !isOldWrite && reply.reserve() == Reserve.NONE;
             endWrite(true);
@@ -267,6 +278,19 @@ final class AtomicExchange implements ReplySink {
         } catch (final Throwable e) {
             onFault(e);
         }
+    }
+
+    /** The read then starts over, so that it still takes the state before the promise. */
+    private boolean beginsExpiry(final ReaderExpiry rule, final NodeReply state) {
+        expiry = null;
+        return state.result() == ReplicaReply.VALUE
+                && rule.expires(key, state, () -> {
+                    try {
+                        readState();
+                    } catch (final Throwable e) {
+                        onFault(e);
+                    }
+                });
     }
 
     private void onPromiseAfterStore(final @Nullable Version promise) {

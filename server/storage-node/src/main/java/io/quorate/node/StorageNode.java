@@ -53,6 +53,14 @@ import org.slf4j.LoggerFactory;
  * <p><b>Ownership.</b> The caller owns the request and its buffer; they are not read after {@code handle} has returned.
  */
 public final class StorageNode implements AutoCloseable {
+    /**
+     * A server sets this flag on the {@link ReplicaRequest#READ_PAIR} of a client that may not write. The node then writes the expiry of the key
+     * for it. The flag is not on the wire.
+     *
+     * @since 0.11.0
+     */
+    public static final int FLAG_READ_ONLY_CLIENT = 1 << 19;
+
     private static final Logger LOG = LoggerFactory.getLogger(StorageNode.class);
     private static final String ATOMIC_KEYS_ARE_OFF =
             "atomic keys are off, since an older release bootstrapped this cluster:"
@@ -70,6 +78,7 @@ public final class StorageNode implements AutoCloseable {
     private final KeyQueues queues;
     private final ChangeFeeds feeds;
     private final ScanPages pages;
+    private final ReaderExpiry readerExpiry;
     private final RestoreMark restoreMark;
     /** {@code Nodes} reads this field by its name. */
     private final NodeParts parts;
@@ -98,6 +107,7 @@ public final class StorageNode implements AutoCloseable {
             LOG.warn("{} refuses clients: {}", config.selfName(), RestoreMark.REFUSAL);
         }
         this.parts = new NodeParts(store, ring, restoreMark);
+        this.readerExpiry = new ReaderExpiry(store, ring::state);
         this.held = new HeldRequests(env);
         this.queues = new KeyQueues(held, engine.syncsInOrder());
         this.feeds = new ChangeFeeds(held, store.ballots(), env::random);
@@ -181,6 +191,9 @@ public final class StorageNode implements AutoCloseable {
         }
         final AtomicExchange exchange =
                 new AtomicExchange(engine, store.ballots(), store.due(), contested, request, reply);
+        if ((request.flags() & FLAG_READ_ONLY_CLIENT) != 0) {
+            exchange.expireBy(readerExpiry);
+        }
         if (share == null || share.hasSpace(engine.usedBytes(), engine.allowedBytes())) {
             queues.serve(request, exchange, reply);
             return;
@@ -248,7 +261,8 @@ public final class StorageNode implements AutoCloseable {
 
     private void handleAtomic(final ReplicaRequest request, final NodeReply reply, final ServedRing current) {
         final int flags =
-                parts.takesShortSets() && request.kind() == ReplicaRequest.ACCEPT ? ReplicaRequest.FLAG_UNPREPARED : 0;
+                (parts.takesShortSets() && request.kind() == ReplicaRequest.ACCEPT ? ReplicaRequest.FLAG_UNPREPARED : 0)
+                        | (ReplicaRequest.mayWrite(request) ? 0 : FLAG_READ_ONLY_CLIENT);
         final NodeFrame frame = reply.openFrame();
         final RequestValidator checks = frame == null ? validator : frame.validator();
         // Every atomic request includes a read. So it is not admitted as a write, which a joining node would accept.

@@ -4,6 +4,7 @@ import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaRequest;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +16,13 @@ import org.jspecify.annotations.Nullable;
  *   <li>If a higher promise forbids that, a writer is at work. The get waits, and reads again.
  *   <li>Only if that writer's round stands still, or if the value has expired, does the get take part in a round of the
  *       {@link Proposer}. If it loses that, somebody else is at work, and it comes back here.
+ *   <li>For a client that may not write, the nodes write the expiry as they serve its read. If they are a moment behind it, the get reads again.
  * </ol>
  */
 public final class Reader implements KeyMachine {
+
+    /** How often a get that may not write reads an expired value within its timeout. */
+    private static final int LEAST_READS = 8;
 
     /** Null until it has met a writer. */
     private @Nullable OpenRound round;
@@ -52,7 +57,7 @@ public final class Reader implements KeyMachine {
         }
         if (out.nowNs() - open.deadlineNs >= 0) {
             get = null;
-            out.fail(open, KeyEffects.Reason.DEADLINE, null);
+            out.fail(open, KeyEffects.Reason.DEADLINE, open.refusedRound);
         } else if (isPaused && out.nowNs() - pausedUntilNs < 0) {
             out.wakeAt(pausedUntilNs - open.deadlineNs < 0 ? pausedUntilNs : open.deadlineNs);
         } else {
@@ -111,6 +116,14 @@ public final class Reader implements KeyMachine {
         final Found state = Found.of(chosen, out);
         if (state == null) {
             out.fail(open, KeyEffects.Reason.UNREADABLE, null);
+        } else if (state.hasExpired() && open.refusedRound != null) {
+            get = open;
+            isPaused = true;
+            // As long again as the value is overdue, since a node that has not expired it by now may never do so.
+            final long overdueNs =
+                    TimeUnit.MILLISECONDS.toNanos(state.nowMs() - state.state().expiresAtMs());
+            pausedUntilNs =
+                    out.nowNs() + Math.max(out.roundTripNs(), Math.min(overdueNs, open.timeoutNs / LEAST_READS));
         } else if (state.hasExpired()) {
             help(open, chosen, out);
         } else {
@@ -122,7 +135,11 @@ public final class Reader implements KeyMachine {
     private void help(final Proposal open, final PhaseResult.Answered read, final KeyEffects out) {
         get = null;
         open.outbidTimestamp = read.outbidTimestamp();
-        out.propose(open);
+        if (open.refusedRound == null) {
+            out.propose(open);
+        } else {
+            out.fail(open, KeyEffects.Reason.REPLICAS, open.refusedRound);
+        }
     }
 
     private void begin(final Phase next, final Proposal open, final KeyEffects out) {

@@ -3,13 +3,13 @@ package io.quorate.node.internal;
 import io.quorate.node.StorageNode;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.ring.Range;
+import io.quorate.node.internal.store.Expiry;
 import io.quorate.node.internal.store.PageReader;
 import io.quorate.node.internal.store.PurgeSteps;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.Standing;
 import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
-import io.quorate.version.Version;
 import io.quorate.version.internal.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,8 +92,7 @@ public final class InProcessSweep {
 
     private static void expire(final StorageNode node, final PeerEntry state) {
         if (AtomicStates.expiresAtMs(state.value()) <= Nodes.partsOf(node).wallMs()) {
-            final Version after = AtomicStates.afterExpiry(new Version(state.timestamp(), state.writerId()));
-            put(node, new PeerEntry(state.key(), true, after.timestamp(), after.writerId(), new byte[0]));
+            put(node, Expiry.tombstoneOf(state.key(), state.timestamp(), state.writerId()));
         }
     }
 

@@ -3,6 +3,7 @@ package io.quorate.serving.internal.access;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
+import io.quorate.node.StorageNode;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The node as one principal sees it: checks every request against the rights that the principal has at that moment.
  *
- * <p><b>Threads.</b> As thread-safe as the node. <b>Allocation.</b> None for a request that is allowed.
+ * <p><b>Threads.</b> As thread-safe as the node. <b>Allocation.</b> None for a request that is allowed, except where a reader gets an atomic key.
  */
 public final class GuardedNode implements NodeHandler {
     private static final int MAX_AUDITED_PREFIXES = 16;
@@ -45,7 +46,14 @@ public final class GuardedNode implements NodeHandler {
     @Override
     public void handle(final ReplicaRequest request, final NodeReply reply, final ReplySink sink) {
         final Grant grant = principal.grant();
-        if (grant.allows(request)) {
+        if (request.kind() == ReplicaRequest.READ_PAIR
+                && !grant.includes(Role.WRITE)
+                && grant.includes(Role.READ)
+                && grant.covers(request)) {
+            // Without its ballot a conditional prepare is a read too, which answers a change that would change nothing.
+            final NodeRequest read = new NodeRequest().copyOf(request).version(0, 0);
+            node.handle(read.flags(request.flags() | StorageNode.FLAG_READ_ONLY_CLIENT), reply, sink);
+        } else if (grant.allows(request)) {
             if (Grant.needed(request) == Role.ADMIN || (request.kind() == ReplicaRequest.SCAN && isNewScan(request))) {
                 log.admin(principal.name(), address, actionOf(request));
             }
@@ -57,9 +65,6 @@ public final class GuardedNode implements NodeHandler {
                             : sink);
         } else if (isWriteBack(request) && grant.includes(Role.READ) && grant.covers(request)) {
             askInstead(request, reply, sink);
-        } else if (request.kind() == ReplicaRequest.READ_PAIR && grant.includes(Role.READ) && grant.covers(request)) {
-            // A conditional prepare. Without its ballot it is a read, which answers a change that would change nothing.
-            node.handle(new NodeRequest().copyOf(request).version(0, 0), reply, sink);
         } else {
             sink.onFailure(reply, ReplicaListener.REFUSED, ReplicaListener.CODE_PERMISSION_DENIED, refusalOf(request));
         }

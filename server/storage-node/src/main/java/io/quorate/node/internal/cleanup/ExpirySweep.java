@@ -4,12 +4,11 @@ import io.quorate.node.ReplySink;
 import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.node.internal.store.Expiry;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.StoreTally;
-import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.AtomicStates;
-import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,20 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees the values of atomic keys that have expired, and that nobody reads again. It replaces each by a tombstone, which
+ * Frees the values of atomic keys that have expired, and that nobody reads again. It replaces each by the tombstone of its {@link Expiry}, which
  * {@link AtomicPurge} drops later.
- *
- * <p><b>Why it needs no round.</b> The tombstone has the next step of the state's ballot, which no client takes. So all
- * nodes write the same record, and any later ballot beats it. The record is never just dropped: that would uncover an
- * older value on another replica.
- *
- * <p>A value has expired when the clocks of a majority of its replicas say so, so one wrong clock frees nothing early.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 final class ExpirySweep implements Stage {
     private static final Logger LOG = LoggerFactory.getLogger(ExpirySweep.class);
-    private static final byte[] NO_BYTES = {};
 
     private final LocalStore store;
     private final DueCursor cursor;
@@ -87,7 +79,8 @@ final class ExpirySweep implements Stage {
             if (state.tombstone() || !AtomicNames.isState(state.key())) {
                 continue;
             }
-            if (AtomicStates.expiresAtMs(state.value()) <= majorityTimeMs(state.key(), members.ring())) {
+            if (AtomicStates.expiresAtMs(state.value())
+                    <= Expiry.majorityTimeMs(state.key(), members.ring(), member -> clocksMs[member])) {
                 expired.add(state);
             } else {
                 store.due().note(state);
@@ -103,19 +96,7 @@ final class ExpirySweep implements Stage {
     }
 
     private void expire(final PeerEntry state, final ReplySink sink) {
-        final Version after = AtomicStates.afterExpiry(new Version(state.timestamp(), state.writerId()));
-        store.put(new PeerEntry(state.key(), true, after.timestamp(), after.writerId(), NO_BYTES), sink);
-    }
-
-    /** The latest time that the clocks of a majority of a key's replicas have reached. */
-    private long majorityTimeMs(final byte[] name, final RingSnapshot ring) {
-        final int slot = ring.slotOf(ring.hash(name, 0, name.length));
-        final long[] clocks = new long[ring.replicaCount()];
-        for (int i = 0; i < clocks.length; i++) {
-            clocks[i] = clocksMs[ring.replica(slot, i)];
-        }
-        Arrays.sort(clocks);
-        return clocks[(clocks.length - 1) / 2];
+        store.put(Expiry.tombstoneOf(state.key(), state.timestamp(), state.writerId()), sink);
     }
 
     @Override
