@@ -62,6 +62,16 @@ public final class AsyncAtomicKeys {
     }
 
     /**
+     * Like {@link AtomicKeys#withKeptExpiry}.
+     *
+     * @return the view; this one stays as it is
+     * @since 0.11.0
+     */
+    public AsyncAtomicKeys withKeptExpiry() {
+        return new AsyncAtomicKeys(calls.withKeptExpiry());
+    }
+
+    /**
      * Like {@link AtomicKeys#withExpiry}.
      *
      * @param time when its writes expire, by the cluster's clocks

@@ -82,6 +82,10 @@ record AtomicCalls(
         return new AtomicCalls(calls, options, new Ttl(checkedMs(time), true), whenFull, leaseText, purpose);
     }
 
+    AtomicCalls withKeptExpiry() {
+        return new AtomicCalls(calls, options, Ttl.KEPT, whenFull, leaseText, purpose);
+    }
+
     AtomicCalls withExpiry(final Instant time) {
         if (time.isBefore(Instant.EPOCH) || time.getEpochSecond() >= YEAR_3000_S) {
             throw new IllegalArgumentException("expiry=" + time

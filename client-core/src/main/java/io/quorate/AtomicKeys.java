@@ -87,6 +87,17 @@ public final class AtomicKeys {
     }
 
     /**
+     * Returns a view whose writes keep the expiry that the key has, as {@code KEEPTTL} does on Redis. A value for an absent key never expires;
+     * {@link #withInitialTtl} gives it a TTL instead.
+     *
+     * @return the view; this one stays as it is
+     * @since 0.11.0
+     */
+    public AtomicKeys withKeptExpiry() {
+        return new AtomicKeys(settings.withKeptExpiry());
+    }
+
+    /**
      * Returns a view whose writes expire at a fixed time, in place of a TTL. A write after that time gets a TTL of 1 ms.
      *
      * @param time by the cluster's clocks, as {@link AtomicValue#expiresAt()} is; in the years 1970 to 2999
@@ -162,7 +173,7 @@ public final class AtomicKeys {
     }
 
     /**
-     * Walks over the atomic keys, as {@link QuorateClient#scan(String)} does over the plain ones. Held leases are among them; expired keys are not.
+     * Walks over the atomic keys, as {@link QuorateClient#scan(String)} does over the plain ones. It leaves out leases and expired keys.
      *
      * @param prefix text that the keys begin with; empty for all. The nodes read all keys, whatever it is
      * @return a lazy stream, in no order. It blocks for each page, and throws what a get throws. Close it

@@ -2,6 +2,7 @@ package io.quorate;
 
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.Faults;
+import io.quorate.call.internal.LeaseAccess;
 import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.error.LeaseLostException;
@@ -46,11 +47,15 @@ public final class Lease implements AutoCloseable {
     /** Whether {@link #isHeld} has returned false. */
     private volatile boolean hasShownLoss;
 
-    /** Why it may have been lost before its release began, unknown to its user; otherwise null. */
+    /** Why it may have been lost before its release, unknown to its user; otherwise null. */
     private volatile @Nullable String unseenLoss;
 
     /** Null until somebody asks. Guarded by {@link #isClosed}, since users may lock the lease itself. */
     private @Nullable LossFutures loss;
+
+    static {
+        LeaseAccess.provide(lease -> ((Lease) lease).unseenLoss);
+    }
 
     Lease(final AtomicCalls calls, final String name, final LeaseHolder holder) {
         this.calls = calls;
@@ -166,13 +171,17 @@ public final class Lease implements AutoCloseable {
 
     /** Begins the release. Returns false if it had begun. */
     boolean release() {
+        final boolean wasLossShown = hasShownLoss;
         if (!isClosed.get()) {
-            // Judged now: what happens during the release cannot have touched the work.
-            unseenLoss = hasShownLoss ? null : holder.whyNotExclusive();
+            // Judged now: time that passes during the release cannot have touched the work.
+            unseenLoss = wasLossShown ? null : holder.whyNotExclusive();
         }
         final boolean isFirst = isClosed.compareAndSet(false, true);
         if (isFirst) {
             holder.release(error -> {
+                if (!wasLossShown && unseenLoss == null) {
+                    unseenLoss = holder.whyChanged();
+                }
                 if (error != null) {
                     // A logger is user code too.
                     holder.complete(() -> logFailure(error));
@@ -183,7 +192,7 @@ public final class Lease implements AutoCloseable {
         return isFirst;
     }
 
-    /** What work that has returned a result must fail with, or null. Only after {@link #release}. */
+    /** What work that has returned a result must fail with, or null. Only after its release has ended. */
     @Nullable
     LeaseLostException lossDuringWork(final @Nullable Object result) {
         final String reason = unseenLoss;

@@ -6,6 +6,7 @@ import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.atomic.LeaseGuard;
 import io.quorate.engine.internal.atomic.LeaseQueue;
 import io.quorate.engine.internal.operation.OperationStart;
 import io.quorate.error.ErrorDetails;
@@ -109,6 +110,7 @@ final class KeyGets {
                         try {
                             result.complete(Optional.ofNullable(verdict.after())
                                     .filter(entry -> !LeaseQueue.isQueue(key, entry.value()))
+                                    .filter(entry -> query.showsLeases() || !LeaseGuard.isLease(entry))
                                     .map(entry -> new FoundKey(
                                             true,
                                             key,

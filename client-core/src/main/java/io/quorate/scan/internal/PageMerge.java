@@ -163,10 +163,11 @@ final class PageMerge {
         if (!quorums.confirm(slot, holders, highest.isAtomic())) {
             return false;
         }
-        // Only its value tells whether a key is the queue of a lease, which a scan leaves out.
+        // Only its value tells whether a key is a lease or its queue, which a scan leaves out.
         return !highest.isLive()
                 || (highest.expiresAtMs() > nowMs
                         && (highest.hasValue() || !wantsValues)
+                        && !highest.mayBeLease()
                         && !(highest.isAtomic() && LeaseQueue.mayBeQueue(highest.key())));
     }
 }

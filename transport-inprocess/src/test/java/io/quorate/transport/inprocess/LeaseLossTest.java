@@ -65,6 +65,23 @@ final class LeaseLossTest {
     }
 
     @Test
+    void shouldThrowWhenOnlyTheReleaseFindsTheKeyChanged() {
+        final LeaseLostException loss = assertThrows(
+                LeaseLostException.class, () -> keys.withLease("job", HOUR, HOUR, lease -> keys.set("job", "rival")));
+        assertEquals(keys.get("job").version(), loss.result());
+
+        try (QuorateClient other = cluster.clientBuilder().connect()) {
+            final CompletableFuture<?> job = keys.async()
+                    .withLease(
+                            "other", HOUR, HOUR, lease -> other.atomic().async().set("other", "rival"));
+            assertInstanceOf(
+                    LeaseLostException.class,
+                    assertThrows(CompletionException.class, job::join).getCause());
+        }
+        assertEquals("rival", keys.get("other").text());
+    }
+
+    @Test
     void shouldReturnWhenTheWorkHasSeenTheLoss() {
         assertFalse(keys.<Boolean, RuntimeException>withLease("job", SHORT, HOUR, lease -> {
             lose(lease).join();
@@ -97,6 +114,6 @@ final class LeaseLossTest {
     }
 
     private CompletableFuture<String> lose(final Lease lease) {
-        return keys.async().put(lease.name(), "rival").thenCombine(lease.lost(), (put, reason) -> "done");
+        return keys.async().set(lease.name(), "rival").thenCombine(lease.lost(), (put, reason) -> "done");
     }
 }

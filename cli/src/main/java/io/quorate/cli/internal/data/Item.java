@@ -114,7 +114,8 @@ public record Item(
     }
 
     boolean isLease() {
-        return kind == Kind.ATOMIC && LeaseValue.isLease(value);
+        return kind == Kind.ATOMIC
+                && LeaseValue.isLease(value, expires == null ? AtomicStates.NEVER : expires.toEpochMilli());
     }
 
     /** Lease queues belong to the library, and are never shown as keys. */

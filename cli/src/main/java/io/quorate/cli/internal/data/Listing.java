@@ -84,7 +84,7 @@ final class Listing {
     /** Goes on while the visitor returns true. */
     private void walk(final int wants, final TokenSpan span, final Predicate<FoundKey> visitor)
             throws InterruptedException {
-        final ScanQuery query = new ScanQuery(prefix, wants, timeout.toNanos());
+        final ScanQuery query = new ScanQuery(prefix, wants, timeout.toNanos(), true);
         left = span;
         Walk walk = Walk.start(ClientAccess.callsOf(client), query, span);
         try {

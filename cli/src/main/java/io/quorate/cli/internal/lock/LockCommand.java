@@ -2,6 +2,7 @@ package io.quorate.cli.internal.lock;
 
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
+import io.quorate.call.internal.LeaseAccess;
 import io.quorate.cli.internal.data.SafeText;
 import io.quorate.cli.support.internal.option.ClientOptions;
 import io.quorate.cli.support.internal.option.Durations;
@@ -125,8 +126,19 @@ public final class LockCommand implements Callable<Integer> {
             if (interruption.isRequested()) {
                 throw new CommandFailure(ExitCode.INTERRUPTED, EARLY);
             }
-            return process.run(child, command);
+            return judgeRelease(lease, process.run(child, command));
         }
+    }
+
+    /** Only the release shows that somebody has changed the lease since its last renewal. */
+    private int judgeRelease(final Lease lease, final int exitCode) {
+        lease.close();
+        final String loss = LeaseAccess.unseenLossOf(lease);
+        if (loss == null) {
+            return exitCode;
+        }
+        say("the lease " + lease + " was lost while the command ran, which has ended with " + exitCode + ": " + loss);
+        return ExitCode.LEASE_LOST;
     }
 
     private void check() {

@@ -4,10 +4,12 @@ import io.quorate.AtomicKeys;
 import io.quorate.AtomicValue;
 import io.quorate.QuorateClient;
 import io.quorate.cli.internal.data.Item;
+import io.quorate.cli.support.internal.option.Exclusion;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.version.Version;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Removes the value of an atomic key. */
 @Command(
@@ -28,10 +30,21 @@ final class AtomicDeleteCommand extends KeyCommand {
     @Mixin
     private VersionCondition condition;
 
+    @Option(
+            names = "--break-lease",
+            description = "End the lease of this name, which no other delete does. Another process can then take it"
+                    + " while its holder still works.")
+    private boolean breaksLease;
+
     @Override
     int call(final byte[] key) {
         final Version expected = condition.expected();
+        Exclusion.check(spec, "--break-lease", "--if-version");
         try (QuorateClient connected = connect()) {
+            if (breaksLease) {
+                spec.commandLine().getOut().println(LeaseBreak.run(connected, key));
+                return ExitCode.OK;
+            }
             final AtomicKeys keys = connected.atomic();
             final AtomicOperations.Applied delete = AtomicOperations.change(
                     keys,

@@ -73,6 +73,19 @@ class LockCommandTest {
                 .toArray(String[]::new);
     }
 
+    @Test
+    @Tag("slow")
+    void shouldReportALossWhenOnlyTheReleaseFindsIt() throws Exception {
+        try (Program holder = start(Parent.JVM, lock("--ttl=1h", "broken", "sh", "-c", "echo child $$; " + AWAIT_GO))) {
+            awaitChild(holder);
+            Cli.run("atomic", "delete", "--break-lease", "--target=" + nodes.target(), "--timeout=20s", "broken");
+            Files.createFile(folder.resolve("go"));
+
+            final Cli.Result result = holder.end();
+            assertEquals(ExitCode.LEASE_LOST, result.exitCode(), result.toString());
+        }
+    }
+
     /** In a process of its own, which can be sent signals. */
     private Program start(final Parent parent, final String... args) throws IOException {
         if (parent == Parent.LAUNCHER) {
@@ -178,7 +191,7 @@ class LockCommandTest {
                         ExitCode.OK,
                         Cli.run(
                                         "atomic",
-                                        "put",
+                                        "set",
                                         "--target=" + nodes.target(),
                                         "--timeout=20s",
                                         "lost" + parent,
@@ -283,7 +296,7 @@ class LockCommandTest {
                 jvm.parent().orElseThrow().destroyForcibly();
                 jvm.destroyForcibly();
             } else {
-                Cli.run("atomic", "put", "--target=" + nodes.target(), "--timeout=20s", "outerfalse", "another");
+                Cli.run("atomic", "set", "--target=" + nodes.target(), "--timeout=20s", "outerfalse", "another");
             }
             assertEquals(ExitCode.LEASE_LOST, outer.end().exitCode());
             assertFalse(ProcessTree.isRunning(orphan));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.AtomicKeys;
+import io.quorate.AtomicValue;
 import io.quorate.CallOptions;
 import io.quorate.QuorateClient;
 import io.quorate.cli.Cli;
@@ -13,6 +14,7 @@ import io.quorate.cli.TestNodes;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.error.InDoubtException;
+import io.quorate.error.LeaseLostException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageEngine;
@@ -98,6 +100,44 @@ class AtomicCommandsTest {
 
     private static void failInDoubt(final NodeReply reply) {
         reply.fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the disk is odd");
+    }
+
+    @Test
+    void shouldEndALeaseOnlyWhenTheOptionOfTheErrorIsGiven() {
+        try (QuorateClient client =
+                QuorateClient.connect("quorate://" + nodes.target() + "?timeout=20s&dial-timeout=60s")) {
+            assertThrows(LeaseLostException.class, () -> client.atomic()
+                    .withLease("held", Duration.ofHours(1), Duration.ZERO, lease -> {
+                        assertTrue(run("atomic", "delete", "held").err().contains("--break-lease"));
+                        assertTrue(client.atomic().holderOf("held").isPresent());
+                        assertTrue(succeed("atomic", "delete", "--break-lease", "held")
+                                .startsWith("broke the lease"));
+                        return null;
+                    }));
+        }
+        assertEquals(
+                ExitCode.FAILED,
+                run("atomic", "delete", "--break-lease", "held").exitCode());
+        succeed("atomic", "put", "held", "no lease");
+        assertEquals(
+                ExitCode.FAILED,
+                run("atomic", "delete", "--break-lease", "held").exitCode());
+        assertEquals("no lease", succeed("atomic", "get", "held").strip());
+    }
+
+    @Test
+    void shouldKeepTheExpiryWhenAPutIsToldTo() {
+        try (QuorateClient client =
+                QuorateClient.connect("quorate://" + nodes.target() + "?timeout=20s&dial-timeout=60s")) {
+            final AtomicValue first = client.atomic()
+                    .withTtl(Duration.ofHours(1))
+                    .put("kept", "1")
+                    .value();
+
+            succeed("atomic", "put", "--keep-ttl", "--if-version=" + first.version(), "kept", "2");
+
+            assertEquals(first.expiresAt(), client.atomic().get("kept").expiresAt());
+        }
     }
 
     private static Cli.Result run(final String... args) {

@@ -7,6 +7,7 @@ import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Proposal;
 import io.quorate.quorum.internal.atomic.Queueing;
 import io.quorate.quorum.internal.atomic.Verdict;
@@ -148,6 +149,12 @@ public final class AtomicCall extends Proposal implements Runnable {
     @Override
     protected @Nullable SpaceShare share() {
         return handler.share();
+    }
+
+    @Override
+    protected @Nullable QuorateException refusalOf(
+            final Change asked, final @Nullable Entry present, final Change.Edit edit) {
+        return handler.lease() == null ? LeaseGuard.refusalOf(key, asked, present, edit) : null;
     }
 
     @Override

@@ -24,6 +24,7 @@ import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.thread.internal.Ownership;
 import io.quorate.thread.internal.SparePools;
 import io.quorate.time.Env;
+import io.quorate.transport.internal.fields.LeaseShape;
 import io.quorate.validation.KeyValuePolicy;
 import java.util.List;
 import java.util.Objects;
@@ -155,7 +156,14 @@ public final class AtomicEngine {
             final Change change,
             final long timeoutNs,
             final AtomicCall.Handler handler) {
-        return begin(key, value, change, timeoutNs, handler, refusalOf(key, value, handler));
+        final QuorateException refusal = refusalOf(key, value, handler);
+        return begin(
+                key,
+                value,
+                change,
+                timeoutNs,
+                handler,
+                refusal == null && value != null && change.kind().isSet() ? LeaseGuard.refusalOf(key, value) : refusal);
     }
 
     /** Starts an operation on a key of the library's own, to which the user's policy does not apply. */
@@ -188,7 +196,7 @@ public final class AtomicEngine {
         final UUID id = new UUID(stamps.clock().writerId(), env.random());
         final LeaseValue detailed = new LeaseValue(id, request.text(), true);
         final byte[] longest = detailed.encode(env.wallMs(), Long.MAX_VALUE);
-        final boolean fits = longest.length <= LeaseValue.MAX_BYTES && invalid(longest) == null;
+        final boolean fits = longest.length <= LeaseShape.MAX_BYTES && invalid(longest) == null;
         final LeaseValue value = fits ? detailed : new LeaseValue(id, request.text(), false);
         final QuorateException refusal = work.refusesWaits()
                 ? AtomicErrors.closed()

@@ -168,9 +168,23 @@ public final class LeaseHolder {
         isOver = true;
         calls.post(() -> {
             calls.cancel(timer);
-            calls.runUrgently(key, releasing(), Long.MAX_VALUE)
-                    .onEnd(release -> LeaseCalls.whenEnded(leavingQueue, () -> onEnd.accept(release.error())));
+            calls.runUrgently(key, releasing(), Long.MAX_VALUE).onEnd(release -> {
+                noteRelease(release.verdict());
+                LeaseCalls.whenEnded(leavingQueue, () -> onEnd.accept(release.error()));
+            });
         });
+    }
+
+    /** A release that ends after the TTL proves nothing by a changed key. */
+    private void noteRelease(final @Nullable Verdict verdict) {
+        if (verdict != null && !verdict.isApplied() && leftNs() > 0) {
+            wasChanged = true;
+        }
+    }
+
+    /** Why a renewal, or the release, has found that a rival may have held the lease; otherwise null. */
+    public @Nullable String whyChanged() {
+        return wasChanged ? CHANGED : null;
     }
 
     /** Runs a task that completes a user's future. */

@@ -1,6 +1,8 @@
 package io.quorate.engine.internal.atomic;
 
 import io.quorate.quorum.internal.atomic.Entry;
+import io.quorate.transport.AtomicStates;
+import io.quorate.transport.internal.fields.LeaseShape;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -19,14 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaseValue {
 
-    /** A full node renews no longer value. */
-    static final int MAX_BYTES = 512;
-
     private static final int MAX_TEXT_BYTES = 256;
     private static final int ID_CHARS = 36;
-    private static final String START = "lease of process ";
-    private static final String PROCESS = START + ProcessHandle.current().pid() + ", ";
-    private static final byte[] START_BYTES = START.getBytes(StandardCharsets.US_ASCII);
+    private static final String PROCESS =
+            LeaseShape.START + ProcessHandle.current().pid() + ", ";
+    private static final byte[] START_BYTES = LeaseShape.START.getBytes(StandardCharsets.US_ASCII);
     private static final Pattern PUBLISHED =
             Pattern.compile(", token (\\d{1,18}|[1-8]\\d{18}), text (.*), .{36}\\z", Pattern.DOTALL);
 
@@ -115,11 +114,17 @@ public final class LeaseValue {
     /** Returns null unless the value is that of a holder with a text. */
     public static @Nullable Published publishedIn(final byte[] value) {
         final Matcher found = PUBLISHED.matcher(new String(value, StandardCharsets.UTF_8));
-        return isLease(value) && found.find() ? new Published(found.group(2), Long.parseLong(found.group(1))) : null;
+        return hasFormOfLease(value) && found.find()
+                ? new Published(found.group(2), Long.parseLong(found.group(1)))
+                : null;
     }
 
-    /** Whether a client of any release has written this value for a lease. */
-    public static boolean isLease(final byte[] value) {
+    /** Whether a client of any release has written this for a lease. Every lease expires. */
+    public static boolean isLease(final byte[] value, final long expiresAtMs) {
+        return expiresAtMs != AtomicStates.NEVER && hasFormOfLease(value);
+    }
+
+    static boolean hasFormOfLease(final byte[] value) {
         return Arrays.mismatch(value, START_BYTES) == START_BYTES.length && idOf(value) != null;
     }
 }

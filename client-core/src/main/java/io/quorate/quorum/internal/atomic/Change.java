@@ -30,7 +30,7 @@ public interface Change {
         /** As {@link #SETTLING}, for the delete of a claim. Its verdict may show a value that had expired. See {@link OwnClaim}. */
         RELEASING;
 
-        boolean isSet() {
+        public boolean isSet() {
             return this == REPEATABLE || this == BLIND;
         }
 

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public record Ttl(long ms, boolean isInitial, long notBeforeMs) {
     public static final Ttl NONE = of(Change.Edit.FOR_EVER);
 
+    /** Every write keeps the expiry that the key has. */
+    public static final Ttl KEPT = new Ttl(Change.Edit.FOR_EVER, true);
+
     public Ttl(final long ms, final boolean isInitial) {
         this(ms, isInitial, 0);
     }

@@ -104,6 +104,14 @@ public final class PageCursor {
         return (flags & PageWriter.SETTLED) != 0;
     }
 
+    /** Whether only a get can tell that the key is no lease. A replica need not mark the others. */
+    public boolean mayBeLease() {
+        return (flags & PageWriter.NO_LEASE) == 0
+                && expiresAtMs() != AtomicStates.NEVER
+                && valueLength <= LeaseShape.MAX_BYTES
+                && (!hasValue() || LeaseShape.beginsLikeALease(in, valueAt(), valueLength));
+    }
+
     public byte[] key() {
         return Arrays.copyOfRange(bytes, nameAt, nameAt + nameLength - (isAtomic ? AtomicNames.SUFFIX_BYTES : 0));
     }

@@ -24,6 +24,9 @@ public final class PageWriter {
     /** Of an atomic key: its replica has no promise above the state, and the state is readable. */
     static final int SETTLED = 4;
 
+    /** Of an atomic key: its value does not begin like that of a lease. */
+    static final int NO_LEASE = 8;
+
     /** Flags, version, and the lengths of name and value. */
     static final int HEADER_BYTES = 1 + 2 * Long.BYTES + 2 * Integer.BYTES;
 
@@ -99,7 +102,10 @@ public final class PageWriter {
         if (isAtomic && (!isValue || AtomicStates.isReadable(state))) {
             states.add(new State(AtomicNames.keyOf(name), record.timestamp(), record.writerId(), out.position()));
         }
-        out.put((byte) ((isLive ? LIVE : 0) | (isInline ? INLINE : 0)));
+        final boolean isNoLease = isAtomic
+                && isLive
+                && !LeaseShape.beginsLikeALease(record.bytes(), record.valueOffset() + skipped, valueLength);
+        out.put((byte) ((isLive ? LIVE : 0) | (isInline ? INLINE : 0) | (isNoLease ? NO_LEASE : 0)));
         out.putLong(record.timestamp())
                 .putLong(record.writerId())
                 .putInt(name.length)

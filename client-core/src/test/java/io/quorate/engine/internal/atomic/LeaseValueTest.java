@@ -32,7 +32,7 @@ final class LeaseValueTest {
 
             assertEquals(new LeaseValue.Published(text, token), LeaseValue.publishedIn(value));
             assertEquals(id, LeaseValue.idOf(value));
-            assertTrue(LeaseValue.isLease(value));
+            assertTrue(LeaseValue.hasFormOfLease(value));
             assertNull(LeaseValue.publishedIn(new LeaseValue(id, null, true).encode(0, token)));
         }
     }
