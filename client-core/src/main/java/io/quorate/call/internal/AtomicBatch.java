@@ -116,6 +116,10 @@ public final class AtomicBatch<T, R> extends Batch<T, R> {
             final Entry found = verdict.before();
             replyBytes = found == null ? 0 : found.value().length;
             Throwable fault = verdict.fault();
+            if (fault instanceof QuorateException refusal) {
+                onError(refusal);
+                return;
+            }
             try {
                 if (fault == null) {
                     entries.succeeded(index, action.reader().apply(verdict));

@@ -370,7 +370,7 @@ final class AtomicKeysTest {
             }
             assertEquals(acquired.timestamp(), lease.token());
 
-            keys.put("leader", "somebody else");
+            keys.set("leader", "somebody else");
 
             assertTrue(lease.lost().get(60, TimeUnit.SECONDS).contains("changed by somebody else"));
             assertFalse(lease.isHeld());

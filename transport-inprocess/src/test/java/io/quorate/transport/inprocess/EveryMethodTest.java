@@ -75,6 +75,7 @@ class EveryMethodTest {
             "withTtl",
             "withInitialTtl",
             "withExpiry",
+            "withKeptExpiry",
             "withLeaseText",
             "asCache",
             "needsCurrentThread",

@@ -74,8 +74,12 @@ final class ScanBugs {
                     in("ScanQuorums", "token = end + 1;", "if (end != 0) { return OptionalLong.of(last); }")),
             bug(
                     "QUEUE_IS_LISTED",
-                    of("shouldListALeaseButNotItsQueueWhenTheClientTakesOnlyText"),
+                    of("shouldListNeitherALeaseNorItsQueueWhenTheClientTakesOnlyText"),
                     in("PageMerge", "LeaseQueue.mayBeQueue(highest.key())", "false")),
+            bug(
+                    "LEASE_LISTED",
+                    of("shouldListNeitherALeaseNorItsQueueWhenTheClientTakesOnlyText"),
+                    in("PageMerge", "highest.mayBeLease()", "false")),
             bug(
                     "PAGE_ENDS_AMID_A_TOKEN",
                     seed("scans", 6),

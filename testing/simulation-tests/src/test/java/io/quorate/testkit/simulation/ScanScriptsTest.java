@@ -276,7 +276,7 @@ final class ScanScriptsTest {
     }
 
     @Test
-    void shouldListALeaseButNotItsQueueWhenTheClientTakesOnlyText() {
+    void shouldListNeitherALeaseNorItsQueueWhenTheClientTakesOnlyText() {
         run(3, () -> {
             final QuorateClient binary = cluster.clientBuilder()
                     .policy(KeyValuePolicy.binary(256, 1 << 20))
@@ -295,7 +295,7 @@ final class ScanScriptsTest {
                         .get(LeaseQueue.keyOf(bytes("job")))
                         .found());
 
-                assertEquals(List.of("job"), keys(strict.atomic().scan("")));
+                assertEquals(List.of(), keys(strict.atomic().scan("")));
                 assertEquals(List.of("zoë"), keys(strict.scan("")));
 
                 waiting.cancel(false);
