@@ -7,6 +7,7 @@ import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.FileErrors;
 import io.quorate.cli.support.internal.program.Interruption;
+import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.error.QuorateException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,19 +51,29 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--overwrite",
             description =
-                    "Replace the values of keys that exist, even those that were written after the export. Stop their writers first.")
+                    "Replace the values of plain keys that exist, even those that were written after the export. Stop their writers first.")
     private boolean overwrites;
+
+    @Option(
+            names = Importer.REWIND,
+            description =
+                    "With --overwrite, also write atomic keys: a counter then hands out its numbers a second time, and a deleted"
+                            + " session or token returns. Without it, --overwrite leaves them out, and exits with 1.")
+    private boolean rewindsAtomicKeys;
 
     @Parameters(paramLabel = "FILE", description = "The file, or - for standard input; plain, gzip or zstd.")
     private Path file;
 
     @Override
     public Integer call() {
+        if (rewindsAtomicKeys && !overwrites) {
+            throw new UsageError(spec, Importer.REWIND + " needs --overwrite");
+        }
         final boolean isPipe = file.toString().equals("-");
         final String name = isPipe ? "standard input" : file.toString();
         try (InputStream in = isPipe ? System.in : Files.newInputStream(file);
                 QuorateClient client = target.connectForMany(options, Importer.IN_FLIGHT)) {
-            final Importer importer = new Importer(client, options.timeout(), overwrites);
+            final Importer importer = new Importer(client, options.timeout(), overwrites, rewindsAtomicKeys);
             try {
                 copy(new ImportFile(name, in, options.reach().policy()), importer);
             } catch (final QuorateException e) {

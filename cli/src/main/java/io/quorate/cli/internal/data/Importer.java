@@ -7,6 +7,8 @@ import io.quorate.KeyResult;
 import io.quorate.PutResult;
 import io.quorate.QuorateClient;
 import io.quorate.cli.support.internal.option.Numbers;
+import io.quorate.cli.support.internal.program.CommandFailure;
+import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.error.BatchFailedException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes keys as any client would, many at a time, and counts what became of them. */
 final class Importer {
     static final int IN_FLIGHT = 512;
+    static final String REWIND = "--rewind-atomic-keys";
     private static final long MAX_BYTES_IN_FLIGHT = 4 << 20;
 
     /** A write in doubt ends the import, so it gets the time that a retry would have had. */
@@ -40,12 +43,14 @@ final class Importer {
         DIFFERENT,
         HIDDEN,
         FROM_THE_FUTURE,
-        EXPIRED
+        EXPIRED,
+        LEFT_OUT
     }
 
     private final QuorateClient client;
     private final CallOptions options;
     private final boolean overwrites;
+    private final boolean rewindsAtomicKeys;
     private final Batcher<byte[], GetResult> gets;
     private final Batcher<Item, PutResult> puts;
     private final Pipeline writes = new Pipeline(IN_FLIGHT);
@@ -57,12 +62,17 @@ final class Importer {
     /** Replies bring the stored values, which may be far larger than the file's. This follows the largest of late. */
     private final AtomicInteger replyBytes = new AtomicInteger(FIRST_REPLY_BYTES);
 
-    Importer(final QuorateClient client, final Duration timeout, final boolean overwrites) {
+    Importer(
+            final QuorateClient client,
+            final Duration timeout,
+            final boolean overwrites,
+            final boolean rewindsAtomicKeys) {
         this.client = client;
         this.options = CallOptions.DEFAULT
                 .withWantPrevious(false)
                 .withTimeout(Collections.max(List.of(timeout, SHORTEST_TIMEOUT)));
         this.overwrites = overwrites;
+        this.rewindsAtomicKeys = rewindsAtomicKeys;
         this.gets = new Batcher<>(keys -> client.async().getAllBytes(keys, CallOptions.DEFAULT));
         this.puts = new Batcher<>(items -> client.async()
                 .putAllBytes(
@@ -124,16 +134,28 @@ final class Importer {
                         FutureVersions.isFromTheFuture(found.version()) ? Effect.FROM_THE_FUTURE : Effect.HIDDEN);
     }
 
-    /** Fails if newer versions have kept any write from taking effect. */
+    /** Fails if a line was left out, or a newer version has kept its write from taking effect. */
     void requireEffect() {
         FutureVersions.requireNone(counts.getOrDefault(Effect.FROM_THE_FUTURE, 0L));
         HiddenWrites.requireNone(counts.getOrDefault(Effect.HIDDEN, 0L));
+        final Long leftOutCount = counts.get(Effect.LEFT_OUT);
+        if (leftOutCount != null) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "all plain keys are imported, but " + Numbers.counted(leftOutCount, "atomic key")
+                            + " stayed unchanged, so that no counter goes back and no deleted token returns; if you want that to happen, add "
+                            + REWIND);
+        }
     }
 
     private CompletableFuture<Effect> writeAtomic(final Item item) {
         final Instant expires = item.expires();
         if (expires != null && expires.isBefore(Instant.now())) {
             return CompletableFuture.completedFuture(Effect.EXPIRED);
+        }
+        if (overwrites && !rewindsAtomicKeys) {
+            // Even an absent key stays absent: it may be a token that was revoked since the export.
+            return CompletableFuture.completedFuture(Effect.LEFT_OUT);
         }
         final AsyncAtomicKeys lasting = client.atomic().async().with(options);
         final AsyncAtomicKeys keys = expires == null ? lasting : lasting.withExpiry(expires);
@@ -158,7 +180,8 @@ final class Importer {
                 + part(Effect.EQUAL, "had that value already")
                 + part(Effect.DIFFERENT, "kept another value, which --overwrite would replace even if it is newer")
                 + part(Effect.HIDDEN, "kept a newer version")
-                + part(Effect.FROM_THE_FUTURE, "kept a version from the future") + part(Effect.EXPIRED, "had expired");
+                + part(Effect.FROM_THE_FUTURE, "kept a version from the future") + part(Effect.EXPIRED, "had expired")
+                + part(Effect.LEFT_OUT, "needed " + REWIND);
     }
 
     private String part(final Effect effect, final String words) {

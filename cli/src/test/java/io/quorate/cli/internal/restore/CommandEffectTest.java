@@ -77,6 +77,32 @@ final class CommandEffectTest {
         run("delete --prefix=k --yes").expect(1, "deleted 2 plain keys; 1 key kept a newer version");
     }
 
+    @Test
+    void shouldTakeNoAtomicKeyBackWhenAnImportOverwritesWithoutTheOption() throws Exception {
+        run("put name Ada").expect(0, "");
+        run("atomic put token valid").expect(0, "");
+        run("atomic increment id").expect(0, "");
+        final String export = run("export").expect(0, "").out();
+        final Path whole = Files.writeString(temp.resolve("whole"), export);
+        final Path part = Files.write(
+                temp.resolve("part"),
+                export.lines().filter(line -> line.contains("\"key\"")).toList());
+        run("atomic delete token").expect(0, "");
+        run("atomic increment --by=99 id").expect(0, "");
+
+        for (final Path file : List.of(whole, part)) {
+            run("put name garbage").expect(0, "");
+            run("import --overwrite " + file).expect(1, "2 atomic keys stayed unchanged.*add --rewind-atomic-keys");
+            run("get name").expect(0, "Ada");
+            run("atomic get token").expect(1, "absent");
+            run("atomic get id").expect(0, "100");
+        }
+
+        run("import --rewind-atomic-keys " + whole).expect(2, "needs --overwrite");
+        run("import --overwrite --rewind-atomic-keys " + whole).expect(0, "wrote 3 keys");
+        run("atomic get token").expect(0, "valid");
+    }
+
     private void plant(final String key, final long aheadS) throws Exception {
         final long timestamp = HybridLogicalClock.of(System.currentTimeMillis() + 1_000 * aheadS, 0);
         cluster.fill(List.of(new PeerEntry(key.getBytes(UTF_8), false, timestamp, 1, "planted".getBytes(UTF_8))));

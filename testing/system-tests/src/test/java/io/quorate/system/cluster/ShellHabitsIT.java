@@ -118,7 +118,10 @@ class ShellHabitsIT {
         assertEquals("Zoë", json("get user/1").get("value").getAsString());
         assertEquals("7", json("atomic get hits").get("value").getAsString());
 
-        assertHas(run(0, "import --overwrite " + Files.writeString(file, lines)).out(), "wrote 5 keys");
+        assertHas(
+                run(0, "import --overwrite --rewind-atomic-keys " + Files.writeString(file, lines))
+                        .out(),
+                "wrote 5 keys");
         assertHas(
                 run(
                                 0,

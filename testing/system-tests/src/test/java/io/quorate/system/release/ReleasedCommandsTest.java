@@ -75,7 +75,7 @@ class ReleasedCommandsTest {
                             .replace("LISTED", Commands.nodeOptions(listed.address()))
                             .replace("RING", Commands.ringOptions(listed.address()))
                             .replace("trace.csv", "src/test/resources/releases/trace.csv")
-                            .replace("items.jsonl", "src/test/resources/releases/items.jsonl")
+                            .replaceAll("\\w+\\.jsonl", "src/test/resources/releases/$0")
                             .split(" ", -1);
                     for (int i = 1; i < words.length; i++) {
                         words[i] = FOLDERS.contains(words[i])
