@@ -9,6 +9,7 @@ import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.DiskEngines;
 import io.quorate.node.internal.MetricsEndpoint;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.StoreSync;
 import io.quorate.ring.internal.HostPort;
 import io.quorate.ringsource.internal.RingFollower;
@@ -130,8 +131,10 @@ public final class NodeServer implements AutoCloseable {
         final GrpcNodeServerOptions options = settings.serverOptions(address);
         final NodeConfig own = settings.config(address);
         settings.checkTlsForPeers(options, own);
+        final boolean needsInit;
         try {
             settings.checkExposure(options);
+            needsInit = settings.needsInit(options);
         } catch (final IOException e) {
             throw new NodeStartException(Step.LISTEN, String.valueOf(e.getMessage()), e);
         }
@@ -159,6 +162,10 @@ public final class NodeServer implements AutoCloseable {
 
         settings.limitAtomicRecords(node);
         sync.onAdvice(settings.onWaiting());
+        sync.compareAfterRestart();
+        if (needsInit) {
+            sync.requireInit();
+        }
         NodeWarmup.once(config.placement(), settings.warmup());
         try {
             server = GrpcNodeServer.start(node, options);
@@ -285,23 +292,50 @@ public final class NodeServer implements AutoCloseable {
             return "the node is stopping";
         }
         final String failure = diskFailure;
-        return failure != null ? failure : node().notReady();
+        final String reason = failure != null ? failure : node().notReady();
+        return reason == null
+                        && Nodes.partsOf(node()).store().repairClock().backlog().delaysReadiness()
+                ? "the node has restarted, and still compares its keys with the other replicas"
+                : reason;
     }
 
     /**
-     * Waits until the node votes. The members of a new cluster wait for each other, so start them all first.
+     * Waits until the node votes and, after a restart, has compared its keys with the members that are up. The members of a new cluster
+     * wait for each other, so start them all first.
      *
      * @param limit the longest wait
      * @throws TimeoutException if it is not ready by then, or never will be; the message says why
      * @throws InterruptedException if the thread is interrupted
      */
     public void awaitReady(final Duration limit) throws TimeoutException, InterruptedException {
+        awaitReady(limit, () -> {});
+    }
+
+    /**
+     * Bootstraps a new cluster, as {@code quorate cluster init --target} does, and then waits like {@link #awaitReady}. Nodes with
+     * {@code peers} and empty {@code data} directories wait for that if they listen beyond loopback. Call it once, on one member, while all
+     * are running. It changes nothing if the cluster exists.
+     *
+     * <p>Do not call it at every start: nodes whose volumes are missing would then form a new, empty cluster.
+     *
+     * @param limit the longest wait
+     * @throws TimeoutException if the node is not ready by then; the message says why. The request ends with the call
+     * @throws InterruptedException if the thread is interrupted
+     * @since 0.11.0
+     */
+    public void initCluster(final Duration limit) throws TimeoutException, InterruptedException {
+        awaitReady(limit, Nodes.partsOf(node())::initCluster);
+    }
+
+    private void awaitReady(final Duration limit, final Runnable eachTry)
+            throws TimeoutException, InterruptedException {
         final long startNs = System.nanoTime();
         for (String reason = notReady(); reason != null; reason = notReady()) {
             final Duration waited = Duration.ofNanos(System.nanoTime() - startNs);
             if (stopping || diskFailure != null || waited.compareTo(limit) >= 0) {
                 throw new TimeoutException(name() + " is not ready after " + waited.toMillis() + " ms: " + reason);
             }
+            eachTry.run();
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
         }
     }

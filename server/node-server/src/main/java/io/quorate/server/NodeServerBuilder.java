@@ -78,7 +78,8 @@ public final class NodeServerBuilder {
     }
 
     /**
-     * Sets the members of the cluster, the same on every node. Default: this node alone.
+     * Sets the members of the cluster, the same on every node. Default: this node alone. Beyond loopback, members with empty
+     * {@link #data} directories wait for {@link NodeServer#initCluster}.
      *
      * @param value their names, as {@code host:port}; this node's may be among them
      * @return this builder
@@ -284,8 +285,8 @@ public final class NodeServerBuilder {
 
     /**
      * Sets how long deleted plain keys are remembered, the same on every node. Purging needs repairs and
-     * {@link SyncMode#ALWAYS}. Default: ten days with these and a {@link #ring}; otherwise for ever. Without a ring, it can
-     * be set only while the epoch is 1. Dead atomic keys go within minutes, unless it is zero.
+     * {@link SyncMode#ALWAYS}. Without a {@link #ring}, it also needs epoch 1.
+     * Default: ten days with all of these; otherwise for ever. Dead atomic keys go within minutes, unless it is zero.
      *
      * @param value zero for ever, or at least a minute and four repair intervals
      * @return this builder
@@ -393,7 +394,11 @@ public final class NodeServerBuilder {
                     "data() needs listen() with a port, or advertise(): the directory records"
                             + " the node's name, and a free port would give it another name at each start");
         }
-        final NodeSettings settings = new NodeSettings(
+        return NodeServer.start(settings().checked());
+    }
+
+    NodeSettings settings() {
+        return new NodeSettings(
                 listen == null ? "127.0.0.1:0" : listen,
                 advertise,
                 peers,
@@ -422,6 +427,5 @@ public final class NodeServerBuilder {
                 metricsListen,
                 onWaiting,
                 onDiskFailure);
-        return NodeServer.start(settings.checked());
     }
 }

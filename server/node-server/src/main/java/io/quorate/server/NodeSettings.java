@@ -228,6 +228,15 @@ record NodeSettings(
         }
     }
 
+    /**
+     * Without a ring's source, nothing outlives the disks. So only an operator can tell a new cluster from one whose volumes are not mounted.
+     *
+     * @throws IOException if its host is unknown
+     */
+    boolean needsInit(final GrpcNodeServerOptions options) throws IOException {
+        return peers != null && data != null && options.listensBeyondLoopback();
+    }
+
     /** Members must be able to tell each other from untrusted clients. */
     void checkTlsForPeers(final GrpcNodeServerOptions options, final NodeConfig config) {
         final GrpcTls tls = options.tls();
@@ -272,7 +281,7 @@ record NodeSettings(
             Nodes.partsOf(node).setAtomicHorizonMs(ATOMIC_HORIZON.toMillis());
         }
         // Members of 0.9.0 purge by this grace, and rely on the others to have it.
-        if (ring == null
+        if (node.config().tombstoneGraceMs() == NodeConfig.KEEP_TOMBSTONES
                 && tombstoneGrace == null
                 && sync.equals(SyncMode.ALWAYS)
                 && syncOptions.repairEveryNs() != SyncOptions.NEVER) {
@@ -304,7 +313,7 @@ record NodeSettings(
     private @Nullable String missingForPurges() {
         // With peers(), a higher epoch changes the members without their consent. One that was left out may return with
         // deleted values.
-        if (ring == null && (tombstoneGrace == null || (epoch != null && epoch > 1))) {
+        if (ring == null && epoch != null && epoch > 1) {
             return "ring(), or peers() that have never changed and so have epoch(1)";
         }
         if (!sync.equals(SyncMode.ALWAYS)) {

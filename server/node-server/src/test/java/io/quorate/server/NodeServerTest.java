@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -202,12 +203,45 @@ class NodeServerTest {
     }
 
     @Test
-    void shouldTakeAFreePortAndKeepTombstonesWhenNothingIsSet() throws Exception {
+    void shouldTakeAFreePortAndPurgeTombstonesWhenNothingIsSet() throws Exception {
         final NodeServer node = start(NodeServer.builder());
 
         assertEquals(node.address(), node.name());
         assertTrue(node.name().matches("127\\.0\\.0\\.1:[1-9][0-9]+"), node.name());
-        assertEquals(NodeConfig.KEEP_TOMBSTONES, node.node().config().tombstoneGraceMs());
+        assertEquals(Duration.ofDays(10).toMillis(), node.node().config().tombstoneGraceMs());
+    }
+
+    @Test
+    void shouldPurgeTombstonesOnlyWhenItsPeersHaveNeverChanged() throws Exception {
+        final List<String> members = freeAddresses(2);
+        final NodeServer first =
+                start(NodeServer.builder().listen(members.get(0)).peers(members).epoch(1));
+        final NodeServer later =
+                start(NodeServer.builder().listen(members.get(1)).peers(members).epoch(2));
+
+        assertEquals(Duration.ofDays(10).toMillis(), first.node().config().tombstoneGraceMs());
+        assertEquals(NodeConfig.KEEP_TOMBSTONES, later.node().config().tombstoneGraceMs());
+    }
+
+    @Test
+    void shouldNeedAnInitOnlyWhenItHasPeersAndADirectoryBeyondLoopback() throws Exception {
+        final List<String> members = List.of("a:7001", "b:7001");
+
+        assertTrue(needsInit("0.0.0.0:7001", NodeServer.builder().peers(members).data(temp)));
+        assertFalse(
+                needsInit("127.0.0.1:7001", NodeServer.builder().peers(members).data(temp)));
+        assertFalse(
+                needsInit("0.0.0.0:7001", NodeServer.builder().peers(members).inMemory(true)));
+        assertFalse(needsInit("0.0.0.0:7001", inRing().data(temp)));
+        assertFalse(needsInit("0.0.0.0:7001", NodeServer.builder().data(temp)));
+    }
+
+    /** Starts nothing, and so stays off the network. */
+    private static boolean needsInit(final String listen, final NodeServerBuilder builder) throws IOException {
+        final NodeSettings settings = builder.listen(listen)
+                .grpc(server -> server.allowNonLoopback(true))
+                .settings();
+        return settings.needsInit(settings.serverOptions(listen));
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * @param reclaimAfterNs how long a node keeps the keys that a change of members has given to others, in nanoseconds; or
  *     {@link #NEVER}
  * @param repairEveryNs time between two sweeps of tombstones, and the longest between two comparisons with the other replicas, in
- *     nanoseconds; or {@link #NEVER} for neither
+ *     nanoseconds; or {@link #NEVER} for neither. A server still compares once after each restart
  * @param writeQuorum W of the clients, the lowest if they differ; 0 to leave it as it is. The whole cluster remembers
  *     the lowest one that any node has been given
  */

@@ -52,7 +52,8 @@ import picocli.CommandLine.Spec;
             "  quorate node --listen 127.0.0.1:7002 --peers $P &",
             "  quorate node --listen 127.0.0.1:7003 --peers $P &",
             "",
-            "With --data=DIR (a different directory for each node), nodes keep their keys across restarts.",
+            "With --data=DIR (a different directory for each node), nodes keep their keys across restarts. Beyond loopback, such a"
+                    + " cluster first waits for one 'quorate cluster init --target URL'.",
             "",
             "With --ring=SOURCE instead of --peers, the nodes take their members from where 'quorate cluster init' has"
                     + " put them.",

@@ -60,7 +60,7 @@ public final class VoteOptions {
             converter = Durations.class,
             description =
                     "How often the node looks for old tombstones to purge. It compares its keys with the other replicas and pulls missed writes"
-                            + " about once a minute, and at least this often; 0s: neither (default: 24h).")
+                            + " about once a minute, and at least this often; 0s: neither, except for one comparison after each restart (default: 24h).")
     private @Nullable Duration repairEvery;
 
     @Option(
@@ -79,7 +79,7 @@ public final class VoteOptions {
             description =
                     "How long nodes remember deleted plain keys, the same for all nodes; 0s: for ever, atomic keys too. A write"
                             + " that is older than half of it, or dated so by a wrong clock, cannot create a key (default: 240h;"
-                            + " without --ring, or with a --sync that can lose writes: for ever).")
+                            + " with an --epoch above 1, or a --sync that can lose writes: for ever).")
     private @Nullable Duration tombstoneGrace;
 
     @Option(

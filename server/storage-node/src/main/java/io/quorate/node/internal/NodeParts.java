@@ -100,6 +100,20 @@ public final class NodeParts {
         return current.repair(scope);
     }
 
+    /** Whether the store is empty, knows of no cluster, and bootstraps one only on request. */
+    public boolean awaitsInit() {
+        final PeerProtocol current = sync;
+        return current != null && current.awaitsInit();
+    }
+
+    /** Makes that request, and does not wait. It has an effect only if all members are new at this moment. */
+    public void initCluster() {
+        final PeerProtocol current = sync;
+        if (current != null) {
+            current.initCluster();
+        }
+    }
+
     /** Tells whether the node votes: now, and whenever that may have changed. The listener runs on any thread, and must not block. */
     public void onStanding(final Consumer<Standing> newListener) {
         ring.onStanding(newListener);

@@ -13,6 +13,10 @@ public interface PeerProtocol {
 
     RepairState repair(@Nullable RepairScope scope);
 
+    boolean awaitsInit();
+
+    void initCluster();
+
     StoreHistory history();
 
     PeerNetwork network();

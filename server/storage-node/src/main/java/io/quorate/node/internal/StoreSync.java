@@ -122,6 +122,27 @@ public final class StoreSync implements PeerProtocol {
         history.allowAtomicKeys();
     }
 
+    /** Keeps an empty store from bootstrapping a cluster until {@link #initCluster}. Call it before {@link #start}. */
+    public void requireInit() {
+        machine.requireInit();
+    }
+
+    @Override
+    public boolean awaitsInit() {
+        return machine.awaitsInit();
+    }
+
+    /** Bootstraps the cluster if all members are new at this moment, and does not wait. One member is enough: the others follow it. */
+    @Override
+    public void initCluster() {
+        machine.initCluster();
+    }
+
+    /** Makes a store that has run before compare its keys as soon as it votes, whatever the options say. Call it before {@link #start}. */
+    public void compareAfterRestart() {
+        machine.compareAfterRestart();
+    }
+
     /** Starts the protocol. A node that is alone in its ring, and has lost nothing, votes at once. */
     public void start() {
         machine.start();

@@ -13,6 +13,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RepairClock {
 
+    /**
+     * What is left of the comparison after a restart.
+     *
+     * @param members those with which the node has yet to compare its keys
+     * @param delaysReadiness false once those that are left have been tried, and cannot serve
+     */
+    public record Backlog(List<String> members, boolean delaysReadiness) {
+        public static final Backlog NONE = new Backlog(List.of(), false);
+    }
+
     private record Complete(long beganNs, List<String> skipped) {}
 
     private record Deadline(long sinceNs, long allowedNs) {}
@@ -21,6 +31,8 @@ public final class RepairClock {
     private volatile @Nullable Complete last;
     private volatile @Nullable Deadline deadline;
     private volatile @Nullable String obstacle;
+
+    private volatile Backlog backlog = Backlog.NONE;
 
     RepairClock(final LongSupplier nowNs) {
         this.nowNs = nowNs;
@@ -46,6 +58,14 @@ public final class RepairClock {
         deadline = null;
         last = null;
         obstacle = null;
+    }
+
+    public void setBacklog(final Backlog newBacklog) {
+        backlog = newBacklog;
+    }
+
+    public Backlog backlog() {
+        return backlog;
     }
 
     public RepairAge age() {

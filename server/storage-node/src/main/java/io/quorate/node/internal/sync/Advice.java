@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** What a node tells its operator when it cannot get a vote without help. */
 final class Advice {
 
+    static final String AWAITS_INIT =
+            "its data directory is empty, and no member that answers has data. If the cluster has run before, start the"
+                    + " nodes on their real directories: a volume may not be mounted. If it is new, start all members, and run"
+                    + " 'quorate cluster init --target URL' once. To fill it from backups, run 'quorate cluster restore' instead";
+
     private static final String EMPTY_FOLDER =
             "if it is the wrong directory, start this node on its own one, or on an empty one";
 

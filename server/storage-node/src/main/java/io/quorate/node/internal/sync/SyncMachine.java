@@ -92,6 +92,12 @@ public final class SyncMachine {
     /** The search of {@code DISCARDING}. */
     private @Nullable StaleRecords staleRecords;
 
+    /** Whether an empty store bootstraps a cluster only on request. Set before the start. */
+    private volatile boolean needsInit;
+
+    /** True only during the step that answers such a request, so that none is left over for a later accident. */
+    private boolean isInitRequested;
+
     private boolean isAdvancing;
     private boolean hasNews;
     private boolean isRetryScheduled;
@@ -136,6 +142,31 @@ public final class SyncMachine {
 
     public void onAdvice(final Consumer<String> listener) {
         report.onAdvice(listener);
+    }
+
+    public void requireInit() {
+        needsInit = true;
+    }
+
+    /** Whether the store would help to bootstrap a cluster, but only on request. */
+    public boolean awaitsInit() {
+        return needsInit && membership.isNew() && !history.isSettled();
+    }
+
+    /** Bootstraps the cluster if the store could do so now. Otherwise the request has no effect, now or later. */
+    public void initCluster() {
+        peers.after(0, () -> {
+            isInitRequested = true;
+            try {
+                advance();
+            } finally {
+                isInitRequested = false;
+            }
+        });
+    }
+
+    public void compareAfterRestart() {
+        upkeep.compareAfterRestart();
     }
 
     public void start() {
@@ -403,6 +434,9 @@ public final class SyncMachine {
         if (!answers.allPropose(proposal) || !(answers.areAllNew() || isLossAccepted())) {
             return stay();
         }
+        if (needsInit && !isInitRequested) {
+            return stay();
+        }
         if (membership.hasSource() && !isBootstrapTried) {
             return to(BOOTSTRAPPING);
         }
@@ -578,6 +612,7 @@ public final class SyncMachine {
                         damage == null ? "" : ": " + damage);
             }
             history.noteJoin();
+            upkeep.noteJoin();
             roster.complete(ring.epoch());
         }
         roster.vote();
@@ -713,6 +748,8 @@ public final class SyncMachine {
             report.waiting(
                     "looks for keys that have been deleted",
                     isStuck ? Advice.lostOrDeleted(staleRecords.foundCount()) : null);
+        } else if (state == ASKING && awaitsInit() && !answers.isClusterOlder()) {
+            report.waiting(answers.describeMissing(), Advice.AWAITS_INIT);
         } else {
             report.waiting(answers.describeMissing(), advice.forWaitingStore());
         }

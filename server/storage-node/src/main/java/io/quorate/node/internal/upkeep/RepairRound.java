@@ -7,6 +7,7 @@ import io.quorate.node.internal.pull.RepairTally;
 import io.quorate.node.internal.pull.ReplicaComparison;
 import io.quorate.node.internal.store.LocalStore;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ final class RepairRound implements ComparisonOwner {
     enum Kind {
         /** Runs about once a minute, and gives way to a repair. */
         COMPARISON,
+        /** Follows a restart. Operators wait for it, so it reads all keys if a hash tree is missing. */
+        AFTER_RESTART,
+
         /** Operators can ask for its result, and the sweep of tombstones follows it. */
         REPAIR
     }
@@ -36,6 +40,7 @@ final class RepairRound implements ComparisonOwner {
     private final Consumer<RepairRound> onEnd;
     private final Deque<String> left;
     private final int peerCount;
+    private final List<String> uncompared;
     private final RepairTally tally;
     private final long beganNs;
     private final long bytesBefore;
@@ -47,7 +52,6 @@ final class RepairRound implements ComparisonOwner {
     private @Nullable ReplicaComparison comparison;
     private @Nullable String refusal;
     private int unfitCount;
-    private int comparedCount;
 
     /** {@code planFor} yields null for a member whose store is not known. */
     RepairRound(
@@ -66,6 +70,7 @@ final class RepairRound implements ComparisonOwner {
         this.onEnd = onEnd;
         this.left = new ArrayDeque<>(members);
         this.peerCount = members.size();
+        this.uncompared = new ArrayList<>(members);
         this.tally = new RepairTally(store);
         this.beganNs = peers.nowNs();
         this.bytesBefore = store.pulls().byteCount();
@@ -102,7 +107,7 @@ final class RepairRound implements ComparisonOwner {
 
     @Override
     public void onCompared(final boolean isPeerDamaged) {
-        comparedCount++;
+        uncompared.remove(member);
         if (isPeerDamaged) {
             skipped.put(member, "cannot read some of its records");
         }
@@ -148,7 +153,16 @@ final class RepairRound implements ComparisonOwner {
 
     /** Whether it has peers, but none could serve. It then proves nothing. */
     boolean hasSkippedAll() {
-        return peerCount > 0 && comparedCount == 0;
+        return peerCount > 0 && uncompared.size() == peerCount;
+    }
+
+    /** The peers whose comparison has not reached its end. */
+    List<String> uncompared() {
+        return List.copyOf(uncompared);
+    }
+
+    boolean hasStoreRefused() {
+        return refusal != null;
     }
 
     boolean isRepair() {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -181,13 +182,34 @@ final class ReplicaRepair {
                 store,
                 peers,
                 ring.epoch(),
-                ring.others().stream()
-                        .filter(member -> !sharedWith(member, scope).isEmpty())
-                        .toList(),
+                partnersIn(scope),
                 member -> planFor(member, scope, kind),
                 ended -> onEnd(ended, scope));
         round = next;
         next.begin();
+    }
+
+    /** The members that share keys with this node. */
+    List<String> partners() {
+        return partnersIn(RepairScope.DEFAULT);
+    }
+
+    private List<String> partnersIn(final RepairScope scope) {
+        return ring.others().stream()
+                .filter(member -> !sharedWith(member, scope).isEmpty())
+                .toList();
+    }
+
+    /** A round that is no part of the schedule. The caller begins and stops it. */
+    RepairRound roundAfterRestart(final List<String> members, final Consumer<RepairRound> onEnd) {
+        return new RepairRound(
+                Kind.AFTER_RESTART,
+                store,
+                peers,
+                ring.epoch(),
+                members,
+                member -> planFor(member, RepairScope.DEFAULT, Kind.AFTER_RESTART),
+                onEnd);
     }
 
     private ReplicaComparison.@Nullable Plan planFor(final String member, final RepairScope scope, final Kind kind) {

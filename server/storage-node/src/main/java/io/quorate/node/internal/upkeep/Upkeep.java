@@ -24,6 +24,7 @@ public final class Upkeep {
     private final RingMove move;
     private final KeyReclaim reclaim;
     private final ReplicaRepair repair;
+    private final RestartComparison afterRestart;
     private final Cleanup cleanup;
 
     public Upkeep(
@@ -43,6 +44,7 @@ public final class Upkeep {
                 ring,
                 peers,
                 options);
+        this.afterRestart = new RestartComparison(store, ring, peers, repair);
         this.cleanup = new Cleanup(store, history, ring, peers, options.repairEveryNs());
         this.move = new RingMove(roster, history, ring, store, peers, options, this::onAllKeys);
     }
@@ -54,7 +56,18 @@ public final class Upkeep {
      */
     public void begin(final Set<String> read) {
         cleanup.begin();
+        afterRestart.begin();
         move.begin(read);
+    }
+
+    /** Call it on any thread, before the store can vote. */
+    public void compareAfterRestart() {
+        afterRestart.require();
+    }
+
+    /** A join has brought the store up to date. */
+    public void noteJoin() {
+        afterRestart.cancel();
     }
 
     /** For a store that pulls: what expires meanwhile may be the space that it needs. */
@@ -69,6 +82,7 @@ public final class Upkeep {
 
     /** Stops all work that drops keys, since a later ring may need them. The callback runs once no key is being dropped. */
     public void pauseForLaterRing(final Runnable callback) {
+        afterRestart.stop();
         repair.stop();
         reclaim.stop(callback);
     }
@@ -76,6 +90,7 @@ public final class Upkeep {
     public void stop() {
         move.stop();
         cleanup.stop();
+        afterRestart.stop();
         repair.stop();
         reclaim.stop(() -> {});
     }

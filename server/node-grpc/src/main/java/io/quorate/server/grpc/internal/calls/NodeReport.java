@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxBehindMs how far a write's version may be behind its clock; {@link Long#MAX_VALUE} if it does not tell
  * @param condition whether its store is stalled or damaged; null if it does not tell
  * @param repairAge how long ago it was last known to have every write; null if it does not tell
+ * @param uncompared the members with which it has yet to compare its keys since its restart; none if it does not tell
  * @param limits which writes it takes; null if it does not tell, as up to 0.9.0
  * @param isRestoring whether it refuses clients until a restore has ended
  */
@@ -41,12 +42,13 @@ public record NodeReport(
         long maxBehindMs,
         @Nullable StoreCondition condition,
         @Nullable RepairAge repairAge,
+        List<String> uncompared,
         @Nullable Limits limits,
         boolean isRestoring) {
 
     /** Of a node that does not answer. */
-    public static final NodeReport UNKNOWN =
-            new NodeReport(new Build(null, ReleaseNumber.UNKNOWN, false), 0, Long.MAX_VALUE, null, null, null, false);
+    public static final NodeReport UNKNOWN = new NodeReport(
+            new Build(null, ReleaseNumber.UNKNOWN, false), 0, Long.MAX_VALUE, null, null, List.of(), null, false);
 
     /**
      * What a node runs.
@@ -112,6 +114,7 @@ public record NodeReport(
                     told.getMaxBehindMs() == 0 ? Long.MAX_VALUE : told.getMaxBehindMs(),
                     ConditionMessages.in(told),
                     ConditionMessages.repairAgeIn(told),
+                    ConditionMessages.uncomparedIn(told),
                     told.hasLimits()
                             ? new Limits(
                                     told.getLimits().getMaxKeyBytes(),

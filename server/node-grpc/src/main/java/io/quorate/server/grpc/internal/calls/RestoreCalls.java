@@ -12,6 +12,7 @@ import io.quorate.proto.v1.DescribeRequest;
 import io.quorate.proto.v1.DescribeResponse;
 import io.quorate.proto.v1.ImportRequest;
 import io.quorate.proto.v1.ImportResponse;
+import io.quorate.proto.v1.InitClusterRequest;
 import io.quorate.proto.v1.NodeInfo;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.proto.v1.ResetClockRequest;
@@ -213,14 +214,40 @@ public final class RestoreCalls implements AutoCloseable {
     }
 
     /**
-     * Asks whether the node has no record, not even a tombstone.
+     * Asks whether nobody has written to the node: it has no record, not even a tombstone, and its cluster has purged none.
      *
      * @return false also if its release does not tell
      * @throws IOException if the node does not answer
      * @since 0.10.0
      */
-    public boolean isEmpty() throws IOException {
-        return askDescription().getIsEmpty();
+    public boolean isUnused() throws IOException {
+        final DescribeResponse said = askDescription();
+        // That limit also rises with the purge of a plain key.
+        return said.getIsEmpty() && said.getAtomicPurgedUpTo() == 0;
+    }
+
+    /**
+     * Asks whether the node is empty, knows of no cluster, and waits for {@link #initCluster}.
+     *
+     * @return false also if its release never waits
+     * @throws IOException if the node does not answer
+     * @since 0.11.0
+     */
+    public boolean awaitsInit() throws IOException {
+        return askDescription().getAwaitsInit();
+    }
+
+    /**
+     * Lets the node bootstrap its cluster if all members are new at this moment. Repeat it until the node votes.
+     *
+     * @throws IOException if the node does not answer
+     * @since 0.11.0
+     */
+    public void initCluster() throws IOException {
+        sameStore(call("it is of a release that needs no init", deadline -> RestoreGrpc.newBlockingStub(channel.get())
+                        .withDeadline(deadline)
+                        .initCluster(InitClusterRequest.getDefaultInstance()))
+                .getNode());
     }
 
     /**

@@ -4,6 +4,7 @@ import io.quorate.internal.net.PeerText;
 import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.ring.RepairAge;
 import io.quorate.ring.StoreCondition;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +28,10 @@ public final class ConditionMessages {
                 : null;
     }
 
-    public static io.quorate.proto.v1.RepairAge of(final RepairAge age) {
+    public static io.quorate.proto.v1.RepairAge of(final RepairAge age, final List<String> uncompared) {
         final io.quorate.proto.v1.RepairAge.Builder out = io.quorate.proto.v1.RepairAge.newBuilder()
                 .addAllSkipped(age.skipped())
+                .addAllUncompared(uncompared)
                 .setBehind(Objects.requireNonNullElse(age.behind(), ""));
         return (age.ageMs() == RepairAge.UNKNOWN ? out : out.setAgeMs(age.ageMs())).build();
     }
@@ -43,6 +45,13 @@ public final class ConditionMessages {
                         age.getSkippedList().stream().map(PeerText::clean).toList(),
                         textOf(age.getBehind()))
                 : null;
+    }
+
+    /** Empty also if the node is too old to tell. */
+    public static List<String> uncomparedIn(final RingStateResponse told) {
+        return told.getRepairAge().getUncomparedList().stream()
+                .map(PeerText::clean)
+                .toList();
     }
 
     /** A peer's text ends up on a terminal. */

@@ -196,7 +196,13 @@ public final class KvStoreMethods {
                     .setFloorLeadMs(Nodes.partsOf(storage).floorLeadMs())
                     .setMaxBehindMs(Nodes.partsOf(storage).maxBehindMs())
                     .setCondition(ConditionMessages.of(storage.condition()))
-                    .setRepairAge(ConditionMessages.of(storage.repairAge()))
+                    .setRepairAge(ConditionMessages.of(
+                            storage.repairAge(),
+                            Nodes.partsOf(storage)
+                                    .store()
+                                    .repairClock()
+                                    .backlog()
+                                    .members()))
                     .setIsRestoring(new RecordImport(storage).isRestoring())
                     .setLimits(NodeLimits.newBuilder()
                             .setMaxKeyBytes(storage.config().maxKeyBytes())

@@ -5,6 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.quorate.internal.net.PeerText;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.RecordImport;
 import io.quorate.node.internal.StoreOrigin;
 import io.quorate.node.internal.message.PeerEntry;
@@ -12,6 +13,7 @@ import io.quorate.proto.v1.DescribeRequest;
 import io.quorate.proto.v1.DescribeResponse;
 import io.quorate.proto.v1.ImportRequest;
 import io.quorate.proto.v1.ImportResponse;
+import io.quorate.proto.v1.InitClusterRequest;
 import io.quorate.proto.v1.ResetClockRequest;
 import io.quorate.proto.v1.RestoreGrpc;
 import io.quorate.proto.v1.SetRestoringRequest;
@@ -59,6 +61,7 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
                 .setHasNoOpenClockReset(!records.hasOpenClockReset())
                 .setIsEmpty(node.entryCount() == 0)
                 .setIsRestoring(records.isRestoring())
+                .setAwaitsInit(Nodes.partsOf(node).awaitsInit())
                 .setMaxKeyBytes(config.maxKeyBytes())
                 .setMaxValueBytes(config.maxValueBytes())
                 .build());
@@ -104,6 +107,12 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
             return;
         }
         LOG.info(request.getIsRestoring() ? "a restore begins, so clients are refused" : "clients are served again");
+        answer(observer, null, List.of());
+    }
+
+    @Override
+    public void initCluster(final InitClusterRequest request, final StreamObserver<ImportResponse> observer) {
+        Nodes.partsOf(node).initCluster();
         answer(observer, null, List.of());
     }
 
