@@ -99,6 +99,9 @@ class IneffectiveOptionsTest {
             keys --target=127.0.0.1:1 --summary --long                                    | --long has no effect with --summary
             export --backup=b --read-quorum=3                                             | --read-quorum has no effect with --backup
             cluster restore --dry-run --from=127.0.0.1:1 --from-tombstone-grace=1h        | --from-tombstone-grace has no effect with --from
+            cluster init --target=127.0.0.1:1 --members=a:1                               | --members has no effect with --target
+            cluster init --target=127.0.0.1:1 --ring=file:r                               | --ring has no effect with --target
+            cluster init --ring=file:r --members=a:1 --timeout=1s                         | --timeout has no effect with --ring
             node --sync=none check --data=d                                               | --sync has no effect before check: leave it out
             """)
     void shouldRefuseWhenAnotherOptionLeavesOneWithoutEffect(final String line, final String message) {

@@ -124,9 +124,13 @@ public final class NodeProcesses implements AutoCloseable {
 
     /** The same client, but one node is out of its reach: it dials the address of a fourth node instead, which must not run. */
     public QuorateClientBuilder clientWithout(final int number) {
-        return client().transport(new ReroutedTransport(
+        return rerouted(client(), address(number), address(COUNT));
+    }
+
+    static QuorateClientBuilder rerouted(final QuorateClientBuilder client, final String from, final String to) {
+        return client.transport(new ReroutedTransport(
                 NodeTransport.chosen().create(Duration.ofSeconds(60), null, null),
-                address -> address.equals(address(number)) ? address(COUNT) : address));
+                address -> address.equals(from) ? to : address));
     }
 
     static QuorateClientBuilder linearizableClient(final String target) {

@@ -7,6 +7,7 @@ import io.quorate.cli.Cli;
 import io.quorate.node.SyncOptions;
 import io.quorate.server.NodeServer;
 import io.quorate.server.NodeServerBuilder;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class NodeServers implements AutoCloseable {
 
-    /** A replica then stays stale until the test repairs it. */
+    /** A replica then stays stale until it restarts, or the test repairs it. */
     public static final UnaryOperator<NodeServerBuilder> WITHOUT_REPAIRS = node ->
             node.syncOptions(SyncOptions.DEFAULT.withUpkeep(SyncOptions.DEFAULT_RECLAIM_AFTER_NS, SyncOptions.NEVER));
 
@@ -110,10 +111,15 @@ public final class NodeServers implements AutoCloseable {
         starter.start();
     }
 
-    /** Starts a node that was stopped, and waits until it votes. */
+    /** Starts a node that was stopped, and waits until it is ready. */
     public void restart(final int number, final UnaryOperator<NodeServerBuilder> options) throws Exception {
         launch(number, options);
         node(number).awaitReady(TIMEOUT);
+    }
+
+    /** Unlike {@link #restart}, it does not wait until the node has compared its keys. */
+    public void awaitVote(final int number) {
+        Poll.until("node " + number + " votes", () -> node(number).node().notReady() == null);
     }
 
     /** Drops the node's connections with their requests unanswered. Unlike a crash, it then closes its store. */
@@ -152,6 +158,11 @@ public final class NodeServers implements AutoCloseable {
 
     public QuorateClientBuilder client() {
         return NodeProcesses.linearizableClient(address(0));
+    }
+
+    /** The same client, but one node is out of its reach: it dials the address of the fifth node instead, which must not run. */
+    public QuorateClientBuilder clientWithout(final int number) {
+        return NodeProcesses.rerouted(client(), address(number), address(MAX_NODES - 1));
     }
 
     public Path data(final int number) {

@@ -104,6 +104,21 @@ record MemberView(
         return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).limits();
     }
 
+    /** The members with which a node has yet to compare its keys since its restart. */
+    List<String> uncomparedOf(final NodeStatus node) {
+        return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).uncompared();
+    }
+
+    /** The restarted members that have yet to compare their keys with a usable one. Nobody can wait for a comparison with any other. */
+    List<String> comparing() {
+        final List<NodeStatus> usable =
+                nodes.stream().filter(NodeStatuses::isUsable).toList();
+        return usable.stream()
+                .filter(node -> usable.stream().map(NodeStatus::name).anyMatch(uncomparedOf(node)::contains))
+                .map(NodeStatus::name)
+                .toList();
+    }
+
     boolean isRestoring(final NodeStatus node) {
         return reports.getOrDefault(node.name(), NodeReport.UNKNOWN).isRestoring();
     }
@@ -113,9 +128,12 @@ record MemberView(
         return Objects.requireNonNullElse(conditionOf(node), StoreCondition.SOUND);
     }
 
-    /** Whether a member has a vote, but still refuses or loses writes, or cannot work with nodes of this release. */
+    /** Whether a member has a vote, but still refuses, loses or lacks writes, or cannot work with nodes of this release. */
     boolean hasFailingVoter() {
-        return hasClockProblem() || !stalled().isEmpty() || !upgradeAdvice().isEmpty();
+        return hasClockProblem()
+                || !stalled().isEmpty()
+                || !upgradeAdvice().isEmpty()
+                || !comparing().isEmpty();
     }
 
     /** By name, for the members that are too old. */

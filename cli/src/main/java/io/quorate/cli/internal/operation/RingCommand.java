@@ -91,7 +91,7 @@ public final class RingCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             converter = Durations.class,
             description =
-                    "Wait up to this long for all members to be up, have a vote, run 0.9.0 or later, not be stalled, and refuse no writes because of a clock; exit with 1 if that does not happen.")
+                    "Wait up to this long for all members to be up, have a vote, have compared their keys after a restart, run 0.9.0 or later, not be stalled, and refuse no writes because of a clock; exit with 1 if that does not happen.")
     private @Nullable Duration waitHealthy;
 
     @Option(names = "--json", description = "Print the same as one line of JSON.")
@@ -159,9 +159,12 @@ public final class RingCommand implements Callable<Integer> {
         if (!haveAllVotes) {
             return "not all members are up and have a vote, or the ring has a problem";
         }
-        return members.stalled().isEmpty()
+        if (!members.stalled().isEmpty()) {
+            return "a member is stalled: " + String.join(", ", members.stalled());
+        }
+        return members.comparing().isEmpty()
                 ? "a clock makes a member refuse writes"
-                : "a member is stalled: " + String.join(", ", members.stalled());
+                : "a member still compares its keys after a restart: " + String.join(", ", members.comparing());
     }
 
     private void print(
@@ -189,7 +192,7 @@ public final class RingCommand implements Callable<Integer> {
         if (reach.transportKind() != TransportKind.REDIS) {
             printBuilds(out, members);
             members.nodes()
-                    .forEach(node -> out.println("repair   " + node.name() + "  " + textOf(members.repairAgeOf(node))));
+                    .forEach(node -> out.println("repair   " + node.name() + "  " + repairTextOf(members, node)));
         }
         printConditions(out, members);
         out.println("stop     " + StopCheck.verdictOf(client, members).text());
@@ -224,7 +227,12 @@ public final class RingCommand implements Callable<Integer> {
         }
     }
 
-    private static String textOf(final @Nullable RepairAge repair) {
+    private static String repairTextOf(final MemberView members, final NodeStatus node) {
+        final List<String> uncompared = members.uncomparedOf(node);
+        if (!uncompared.isEmpty()) {
+            return "not compared yet with " + String.join(", ", uncompared);
+        }
+        final RepairAge repair = members.repairAgeOf(node);
         if (repair == null) {
             return "unknown";
         }

@@ -89,6 +89,7 @@ final class RingJson {
         member.addProperty(
                 "repairAgeMs", repair == null || repair.ageMs() == RepairAge.UNKNOWN ? null : repair.ageMs());
         member.addProperty("behind", repair == null ? null : repair.isBehind());
+        member.addProperty("comparing", view.comparing().contains(node.name()));
         final Limits limits = view.limitsOf(node);
         member.addProperty("maxKeyBytes", limits == null ? null : limits.maxKeyBytes());
         member.addProperty("maxValueBytes", limits == null ? null : limits.maxValueBytes());

@@ -73,6 +73,7 @@ final class StopCheck {
         }
         return StopVerdict.of(ring, faults)
                 .withLowerLimits(lowerLimits, faults.keySet())
+                .withComparing(view.comparing(), faults.keySet())
                 .withUnknown(unknown());
     }
 

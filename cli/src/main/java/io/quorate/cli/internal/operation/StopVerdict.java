@@ -7,6 +7,7 @@ import io.quorate.ring.RingSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -45,14 +46,25 @@ record StopVerdict(List<String> stoppable, @Nullable String reason, List<String>
      * @param lower the members that refuse writes which another takes, each with words that follow its name
      */
     StopVerdict withLowerLimits(final Map<String, String> lower, final Set<String> faulty) {
-        if (lower.isEmpty()) {
+        return onlyFor(lower, faulty, "some writes could lose their quorum");
+    }
+
+    /** A restarted member may lack a write that only one other has, however many replicas are left. So only it may stop, and faulty members. */
+    StopVerdict withComparing(final List<String> comparing, final Set<String> faulty) {
+        final Map<String, String> causes = new TreeMap<>();
+        comparing.forEach(name -> causes.put(name, "still compares its keys after a restart"));
+        return onlyFor(causes, faulty, "a write could lose its last copy");
+    }
+
+    private StopVerdict onlyFor(final Map<String, String> causes, final Set<String> faulty, final String risk) {
+        if (causes.isEmpty()) {
             return this;
         }
         return new StopVerdict(
                 stoppable.stream()
-                        .filter(name -> lower.containsKey(name) || faulty.contains(name))
+                        .filter(name -> causes.containsKey(name) || faulty.contains(name))
                         .toList(),
-                (reason == null ? "some writes could lose their quorum, since " : reason + ", ") + textOf(lower),
+                (reason == null ? risk + ", since " : reason + ", ") + textOf(causes),
                 unknown);
     }
 

@@ -13,7 +13,9 @@ import io.quorate.server.grpc.internal.calls.RestoreCalls;
 import io.quorate.server.grpc.internal.calls.RestoreCalls.Description;
 import io.quorate.version.internal.HybridLogicalClock;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -31,13 +34,19 @@ import java.util.function.Predicate;
 final class Destination implements AutoCloseable {
 
     private static final int MAX_CONCURRENT_CALLS = 32;
+    private static final long INIT_PAUSE_MS = 100;
 
     private final RestoreCounts counts = new RestoreCounts();
     private final RingState state;
     private final RingSnapshot ring;
     private final long connectedMs = System.currentTimeMillis();
-    private boolean wasEmpty = true;
+    private final Duration timeout;
+    private boolean wasUnused = true;
+    private boolean awaitsInit = true;
     private boolean isRestoring;
+
+    /** The members that have been written to, and do not refuse clients. */
+    private int usedCount;
 
     /** By node index. */
     private final List<Member> members = new ArrayList<>();
@@ -48,7 +57,7 @@ final class Destination implements AutoCloseable {
         return thread;
     });
 
-    /** Connects to all members, and waits until they accept records. */
+    /** Connects to all members, and waits until they accept records, unless all wait for a first start. */
     Destination(final MemberFinder nodes, final RingState state, final Placements placements) {
         if (!state.former().isEmpty()) {
             throw new CommandFailure(
@@ -56,34 +65,94 @@ final class Destination implements AutoCloseable {
                     "the members of the cluster are changing: let 'quorate cluster resume' end that, then restore");
         }
         this.state = state;
+        this.timeout = nodes.timeout();
         this.ring = placements.of(state, "the cluster to restore into");
         final Map<String, MemberAnswer> answers = nodes.find(ring.nodes());
+        final Map<String, RestoreCalls> found = new LinkedHashMap<>();
         for (final NodeDescriptor node : ring.nodes()) {
             try {
                 final RestoreCalls calls = Objects.requireNonNull(answers.get(node.name()))
                         .orElseThrow()
                         .calls();
-                calls.write(state, List.of());
-                members.add(new Member(node.name(), calls, calls.describe()));
-                wasEmpty &= calls.isEmpty();
-                isRestoring |= calls.isRestoring();
+                awaitsInit &= calls.awaitsInit();
+                found.put(node.name(), calls);
             } catch (final IOException e) {
-                throw new CommandFailure(
-                        ExitCode.CANNOT_CONNECT,
-                        node.name() + " takes no records: " + e.getMessage()
-                                + "; a restore needs all members up and voting, and nothing was written",
-                        e);
+                throw unfit(node.name(), e);
             }
+        }
+        found.forEach(this::addMember);
+    }
+
+    private void addMember(final String name, final RestoreCalls calls) {
+        try {
+            if (!awaitsInit) {
+                calls.write(state, List.of());
+            }
+            members.add(new Member(name, calls, calls.describe()));
+            final boolean isUnused = calls.isUnused();
+            final boolean isMarked = calls.isRestoring();
+            wasUnused &= isUnused;
+            isRestoring |= isMarked;
+            usedCount += isUnused || isMarked ? 0 : 1;
+        } catch (final IOException e) {
+            throw unfit(name, e);
+        }
+    }
+
+    private static CommandFailure unfit(final String name, final IOException cause) {
+        return new CommandFailure(
+                ExitCode.CANNOT_CONNECT,
+                name + " takes no records: " + cause.getMessage()
+                        + "; a restore needs all members up and voting, and nothing was written",
+                cause);
+    }
+
+    /**
+     * Whether the cluster may have served clients since it got its first record. An unfinished restore rules that out, unless so many members
+     * do not refuse clients that they make a quorum. A member that was rebuilt meanwhile is one of them.
+     */
+    boolean mayHaveServedClients() {
+        return isRestoring ? usedCount > ring.replicaCount() / 2 : !wasUnused;
+    }
+
+    /** Whether a client has slipped in before {@link #refuseClientsIfNew} took effect. If so, the members serve clients again. */
+    boolean yieldToEarlyClient() throws IOException {
+        for (final Member member : members) {
+            if (wasUnused && !member.calls.isUnused()) {
+                serveClients();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Bootstraps a cluster that waits for it, and returns when all members vote. They must refuse clients by now. */
+    void initIfWaiting() throws IOException, InterruptedException {
+        if (!awaitsInit) {
+            return;
+        }
+        final RestoreCalls first = members.get(0).calls;
+        final long startNs = System.nanoTime();
+        while (first.awaitsInit()) {
+            if (System.nanoTime() - startNs >= timeout.toNanos()) {
+                throw new IOException(
+                        "the members cannot start their cluster, and 'quorate ring' tells what they wait for");
+            }
+            first.initCluster();
+            TimeUnit.MILLISECONDS.sleep(INIT_PAUSE_MS);
+        }
+        for (final Member member : members) {
+            member.calls.write(state, List.of());
         }
     }
 
     /**
-     * Makes the members refuse clients if the cluster has nothing of its own to serve: it is empty, or an earlier restore has not ended.
+     * Makes the members refuse clients if the cluster has nothing of its own to serve: it is unused, or an earlier restore has not ended.
      *
      * @return whether they refuse them
      */
     boolean refuseClientsIfNew() throws IOException {
-        if (wasEmpty || isRestoring) {
+        if (wasUnused || isRestoring) {
             setRestoring(true);
         }
         return isRestoring;
@@ -91,7 +160,7 @@ final class Destination implements AutoCloseable {
 
     /** After a restore that has written nothing. What an earlier one has left incomplete stays hidden. */
     void serveClientsIfEmpty() throws IOException {
-        if (wasEmpty) {
+        if (wasUnused) {
             serveClients();
         }
     }

@@ -264,7 +264,7 @@ final class Preflight {
         return survey;
     }
 
-    private static CommandFailure refusal(final String message) {
+    static CommandFailure refusal(final String message) {
         return new CommandFailure(ExitCode.USAGE, message + "; nothing was written");
     }
 

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
             "Writes the keys of node backups, with their versions, into a running cluster of any size and any addresses."
                     + " The highest version of each key wins, deletes included. So it undoes no write: for that, see 'quorate export --backup'.",
             "It first says how often the backups cover each part of the ring, and exits with 2 if acknowledged writes"
-                    + " may be missing. If it is stopped, run it again: it resumes where it stopped."
+                    + " may be missing, or if the cluster has been written to. If it is stopped, run it again: it resumes where it stopped."
         },
         footer = {
             "",
@@ -52,6 +52,8 @@ import picocli.CommandLine.Spec;
 public final class RestoreCommand implements Callable<Integer> {
 
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final String MIXED_DATA = "--accept-mixed-data";
 
     @Spec
     private CommandSpec spec;
@@ -83,6 +85,13 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Option(names = "--mix-clusters", description = "Take backups of different clusters, one cluster after the other.")
     private boolean mixesClusters;
+
+    @Option(
+            names = MIXED_DATA,
+            description =
+                    "Restore into a cluster that has been written to, also by an earlier restore. Its writes may hide restored"
+                            + " values, so that a counter starts anew, and keys that it has deleted may come back.")
+    private boolean acceptsMixedData;
 
     @Option(
             names = "--dry-run",
@@ -208,6 +217,9 @@ public final class RestoreCommand implements Callable<Integer> {
         final ProgressPrinter progress = new ProgressPrinter(this::sayOnStderr);
         final Preflight preflight =
                 new Preflight(from.rules().acceptsLoss(), from.rules().doubtful(), isDryRun, this::say, progress);
+        if (destination != null && !acceptsMixedData && destination.mayHaveServedClients()) {
+            throw usedCluster();
+        }
         if (isDryRun || destination == null) {
             check(sources, destination, preflight);
             say("dry run: nothing was written");
@@ -217,6 +229,7 @@ public final class RestoreCommand implements Callable<Integer> {
         if (destination.refuseClientsIfNew()) {
             say("the new cluster refuses clients while it is being restored");
         }
+        requireNoEarlyClient(destination);
         final OptionalLong totalCount;
         try {
             totalCount = check(sources, destination, preflight);
@@ -224,6 +237,10 @@ public final class RestoreCommand implements Callable<Integer> {
             destination.serveClientsIfEmpty();
             throw refusal;
         }
+        // Once more, for a write that was on its way to the disks.
+        requireNoEarlyClient(destination);
+        // After the checks, so that a refused restore leaves no empty cluster that serves.
+        destination.initIfWaiting();
         final double keysPerS = rate == null ? Double.POSITIVE_INFINITY : rate;
         final Checkpoint checkpoint = checkpointOf(sources, destination, totalCount);
         final long earlierCount = new Transfer(
@@ -241,6 +258,19 @@ public final class RestoreCommand implements Callable<Integer> {
                 + (earlierCount == 0 ? "" : ", after the " + earlierCount + " of an earlier run")
                 + destination.counts().remarks());
         return ExitCode.OK;
+    }
+
+    private void requireNoEarlyClient(final Destination destination) throws IOException {
+        if (!acceptsMixedData && destination.yieldToEarlyClient()) {
+            throw usedCluster();
+        }
+    }
+
+    private static CommandFailure usedCluster() {
+        return Preflight.refusal(
+                "the cluster to restore into has been written to, by clients or by an earlier restore. Its writes could"
+                        + " hide restored values, and keys that it has deleted could come back: stop the clients and restore into a new cluster,"
+                        + " or add " + MIXED_DATA);
     }
 
     /** Runs the preflight checks. Returns the number of keys, which is unknown for a running cluster. */

@@ -33,7 +33,8 @@ final class StopCheckTest {
     }
 
     private static NodeReport report(final StoreCondition condition, final Limits limits) {
-        return new NodeReport(new NodeReport.Build(null, 9, false), 0, Long.MAX_VALUE, condition, null, limits, false);
+        return new NodeReport(
+                new NodeReport.Build(null, 9, false), 0, Long.MAX_VALUE, condition, null, List.of(), limits, false);
     }
 
     private static StopVerdict verdict(
@@ -64,6 +65,25 @@ final class StopCheckTest {
                 List.of("c:1"), verdict(ALL, HIGH, HIGH, report(null, null)).stoppable());
         assertEquals(
                 List.of("c:1"), verdict(ALL.subList(0, 2), HIGH, HIGH, HIGH).stoppable());
+    }
+
+    @Test
+    void shouldLetOnlyThatMemberStopWhenItStillComparesItsKeys() {
+        assertEquals(
+                "no: a write could lose its last copy, since b:1 still compares its keys after a restart; you may stop only b:1",
+                verdict(ALL, HIGH, comparingWith("c:1"), HIGH).text());
+    }
+
+    @Test
+    void shouldNotWaitForAComparisonWhenThePeerIsAbsent() {
+        assertEquals(
+                List.of("c:1"),
+                verdict(ALL.subList(0, 2), HIGH, comparingWith("c:1"), HIGH).stoppable());
+    }
+
+    private static NodeReport comparingWith(final String member) {
+        return new NodeReport(
+                HIGH.build(), 0, Long.MAX_VALUE, HIGH.condition(), null, List.of(member), HIGH.limits(), false);
     }
 
     @Test

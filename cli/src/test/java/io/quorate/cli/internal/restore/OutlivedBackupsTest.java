@@ -78,6 +78,7 @@ class OutlivedBackupsTest {
                         Stream.of(
                                 "cluster",
                                 "restore",
+                                "--accept-mixed-data",
                                 "--target=" + node.name(),
                                 "--checkpoint=" + temp.resolve("checkpoint"),
                                 temp.resolve("backup").toString()),

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(180)
 class PurgedKeysRestoreTest {
+    private static final String USED = "--accept-mixed-data";
+
     private final List<AutoCloseable> open = new ArrayList<>();
 
     @TempDir
@@ -146,12 +148,18 @@ class PurgedKeysRestoreTest {
         final String second = backUp(1);
         kill("early", 2);
 
-        restore(old.get(0), ExitCode.USAGE, "--doubtful-keys=drop so that no deleted key comes back", first, second);
-        restore(old.get(0), ExitCode.OK, "left out: 3 keys", first, second, "--doubtful-keys=drop");
+        restore(
+                old.get(0),
+                ExitCode.USAGE,
+                "--doubtful-keys=drop so that no deleted key comes back",
+                USED,
+                first,
+                second);
+        restore(old.get(0), ExitCode.OK, "left out: 3 keys", USED, first, second, "--doubtful-keys=drop");
         assertNull(keys.get("early").text());
         assertEquals("valid", keys.get("kept").text());
 
-        restore(old.get(0), ExitCode.OK, "included: 3 keys", first, second, "--doubtful-keys=keep");
+        restore(old.get(0), ExitCode.OK, "included: 3 keys", USED, first, second, "--doubtful-keys=keep");
         assertEquals("valid", keys.get("early").text());
     }
 
@@ -166,8 +174,27 @@ class PurgedKeysRestoreTest {
         assertEquals(AtomicFate.APPLIED, keys.fateOf("early", attempts));
         kill("early", 2);
 
-        restore(old.get(0), ExitCode.OK, "left out", first, second, "--doubtful-keys=drop");
+        restore(old.get(0), ExitCode.OK, "left out", USED, first, second, "--doubtful-keys=drop");
         assertEquals(AtomicFate.UNKNOWN, keysOf(old.get(1)).fateOf("early", attempts));
+    }
+
+    @Test
+    void shouldRefuseARepeatedRestoreWhenAllItsKeysAreDeletedAndPurged() throws Exception {
+        final String first = backUp(0);
+        final String second = backUp(1);
+        final List<NodeServer> next = start("new", 2);
+        next.forEach(node -> Nodes.partsOf(node.node()).setAtomicHorizonMs(1_000));
+        restore(next.get(0), ExitCode.OK, "restored 3 keys", first, second);
+        final AtomicKeys restored = keysOf(next.get(0));
+        for (final String key : List.of("early", "late", "kept")) {
+            restored.withTtl(Duration.ofMillis(1)).put(key, "revoked");
+        }
+        Poll.until("no record is left", () -> next.stream()
+                .allMatch(node -> node.node().entryCount() == 0));
+
+        restore(next.get(0), ExitCode.USAGE, "has been written to", first, second);
+
+        assertNull(restored.get("early").text());
     }
 
     @Test
@@ -192,11 +219,12 @@ class PurgedKeysRestoreTest {
         final String from = "--from=" + old.get(0).name();
         restore(fresh, ExitCode.OK, "restored 3 keys", from);
 
-        restore(fresh, ExitCode.USAGE, "restore into an empty cluster", from);
+        restore(fresh, ExitCode.USAGE, "restore into an empty cluster", USED, from);
         restore(
                 fresh,
                 ExitCode.OK,
                 "restored 0 keys into 1 node; 3 keys had that version already",
+                USED,
                 from,
                 "--doubtful-keys=keep");
     }

@@ -60,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class RestoreCommandTest {
     private static final List<PeerEntry> RECORDS = many("k", 300);
+    private static final String AGAIN = "--accept-mixed-data";
     private static final String KEY = "000102030405060708090a0b0c0d0e0f";
 
     @TempDir
@@ -220,7 +221,7 @@ class RestoreCommandTest {
 
         restore(first, second);
         cluster.assertHolds(RECORDS);
-        assertSays(restore("--accept-loss", first, second, incomplete), "covered 2 times");
+        assertSays(restore(AGAIN, "--accept-loss", first, second, incomplete), "covered 2 times");
         cluster.assertHolds(plus(RECORDS, value("extra", 1)));
     }
 
@@ -236,7 +237,7 @@ class RestoreCommandTest {
 
         restore(key, one);
         cluster.assertHolds(RECORDS);
-        restore(key, "--mix-clusters", one, other);
+        restore(AGAIN, key, "--mix-clusters", one, other);
         cluster.assertHolds(plus(RECORDS, value("b", 1)));
     }
 
@@ -248,9 +249,9 @@ class RestoreCommandTest {
         refused(ExitCode.USAGE, "newer backups lack 1 key of older ones", old, second);
 
         assertSays(restore(old, second, third), "left out: 1 key deleted since the older backups");
-        restore("--doubtful-keys=drop", old, second);
+        restore(AGAIN, "--doubtful-keys=drop", old, second);
         cluster.assertHolds(RECORDS);
-        restore("--doubtful-keys=keep", old, second);
+        restore(AGAIN, "--doubtful-keys=keep", old, second);
         cluster.assertHolds(plus(RECORDS, value("deleted", 50)));
     }
 
@@ -301,7 +302,7 @@ class RestoreCommandTest {
         assertTrue(TestRecords.texts(records).containsAll(TestRecords.texts(saved)));
         assertTrue(TestRecords.texts(saved).size() > 1_800);
 
-        restore(damaged, whole);
+        restore(AGAIN, damaged, whole);
         cluster.assertHolds(records);
     }
 
@@ -372,7 +373,8 @@ class RestoreCommandTest {
         final String backup = backup(config(members("m", 1), 0), RECORDS);
         final Path notes = Files.writeString(temp.resolve("notes"), "mine");
         for (final Path file : List.of(notes, Path.of(backup, "checkpoint"))) {
-            final Cli.Result result = Cli.run("cluster", "restore", cluster.target(), "--checkpoint=" + file, backup);
+            final Cli.Result result =
+                    Cli.run("cluster", "restore", cluster.target(), "--checkpoint=" + file, AGAIN, backup);
 
             assertEquals(ExitCode.OK, result.exitCode(), result::toString);
             assertSays(result, "name another file with --checkpoint");
@@ -412,10 +414,48 @@ class RestoreCommandTest {
                 run(line -> {}, cluster, backup(ofThree(0), RECORDS)).exitCode());
         Cli.run("put", cluster.target(), "--timeout=30s", "own", "v").expect(ExitCode.OK, "put version");
 
-        final Cli.Result merged = run(line -> {}, cluster, backup(config(members("m", 1), 0), RECORDS));
+        final String backup = backup(config(members("m", 1), 0), RECORDS);
+        run(line -> {}, cluster, backup)
+                .expect(ExitCode.USAGE, "has been written to.*add " + AGAIN + "; nothing was written");
+        run(line -> {}, cluster, "--dry-run", backup).expect(ExitCode.USAGE, "has been written to");
+        Cli.run("get", cluster.target(), "--timeout=30s", "k1").expect(ExitCode.FAILED, "is absent");
+
+        final Cli.Result merged = run(line -> {}, cluster, AGAIN, backup);
 
         assertEquals(ExitCode.OK, merged.exitCode(), merged::toString);
         assertEquals(-1, merged.out().indexOf("refuses clients"), merged::toString);
+    }
+
+    @Test
+    void shouldRefuseWhenAnEarlierRestoreIsComplete() throws Exception {
+        final String backup = backup(config(members("m", 1), 0), RECORDS);
+        restore(backup);
+
+        run(line -> {}, cluster, backup).expect(ExitCode.USAGE, "has been written to");
+    }
+
+    @Test
+    void shouldRefuseWhenAnInterruptedRestoreHasLeftAQuorumToClients() throws Exception {
+        try (MemoryCluster three = new MemoryCluster(3)) {
+            new RecordImport(three.node(0)).setRestoring(true);
+            Cli.run("put", three.target(), "--timeout=30s", "early", "v").expect(ExitCode.OK, "put version");
+
+            run(line -> {}, three, backup(config(members("m", 1), 0), RECORDS))
+                    .expect(ExitCode.USAGE, "has been written to");
+        }
+    }
+
+    @Test
+    void shouldContinueWhenAMemberWasRebuiltDuringTheRestore() throws Exception {
+        try (MemoryCluster three = new MemoryCluster(3)) {
+            three.fill(RECORDS.subList(0, 10));
+            new RecordImport(three.node(0)).setRestoring(true);
+            new RecordImport(three.node(1)).setRestoring(true);
+
+            run(line -> {}, three, backup(config(members("m", 1), 0), RECORDS)).expect(ExitCode.OK, "into 3 nodes");
+
+            three.assertHolds(RECORDS);
+        }
     }
 
     @Test

@@ -86,7 +86,7 @@ final class EveryCommandIT {
             new Row("doctor", "--hiccup=1ms", Situation.FOREIGN_CLUSTER_AT_THE_NAMES, "node +localhost"),
             new Row(
                     "cluster restore",
-                    "--accept-loss --doubtful-keys=keep --checkpoint={out} {temp}/backup",
+                    "--accept-mixed-data --accept-loss --doubtful-keys=keep --checkpoint={out} {temp}/backup",
                     ALL,
                     "restored"),
             new Row("cluster reset-clock", "--yes", ALL, "nothing was changed"),

@@ -254,9 +254,9 @@ class ExportIT {
         final String url = "quorate://" + ring.address(0) + PATIENT;
         final QuorateClient client = opened(QuorateClient.connect(url));
         write(client, 500, LISTED);
-        ring.stop(2);
-        change(client);
-        ring.restart(2, NodeServers.WITHOUT_REPAIRS);
+        try (QuorateClient cutOff = ring.clientWithout(2).connect()) {
+            change(cutOff);
+        }
         Poll.until("the client uses all", () -> NodeStatuses.areHealthy(client));
 
         assertListsAll(client, url, () -> ring.stop(1));
@@ -268,7 +268,8 @@ class ExportIT {
         // They pull so slowly that the removal stays under way.
         for (int number = 0; number < 3; number++) {
             ring.stop(number);
-            ring.restart(number, node -> node.syncOptions(new SyncOptions(0, 1_000, SyncOptions.NEVER)));
+            ring.launch(number, node -> node.syncOptions(new SyncOptions(0, 1_000, SyncOptions.NEVER)));
+            ring.awaitVote(number);
         }
         final long epoch = client.ringHealth().epoch();
         final Program removal = opened(Program.start(temp, ring.clusterLine("remove", ring.address(3))));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.cli.Cli;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node process that was away while others wrote. */
+/** A node process that has missed writes. */
 @Timeout(300)
 @Tag("slow")
 class RepairIT {
@@ -31,15 +32,15 @@ class RepairIT {
             // So that the others have connections to it, which then end unseen.
             cluster.succeed("repair");
             cluster.node(2).kill();
+            cluster.launch(2, ONLY_BY_HAND);
+            Cli.run("ring", "--target", cluster.url(), "--wait-healthy=2m").expect(0, "");
             final long inFirstHalf;
-            try (QuorateClient client = cluster.client().connect()) {
+            try (QuorateClient client = cluster.clientWithout(2).connect()) {
                 NumberedKeys.put(client, KEYS);
                 inFirstHalf = IntStream.range(0, KEYS)
                         .filter(i -> client.explain(NumberedKeys.key(i)).hash() >= 0)
                         .count();
             }
-            cluster.launch(2, ONLY_BY_HAND);
-            cluster.awaitVote(2);
 
             cluster.succeed("repair", "--range=0-7", "--all", cluster.address(2));
             assertEquals(inFirstHalf, cluster.keyCount(2));

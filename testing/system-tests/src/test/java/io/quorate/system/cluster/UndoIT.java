@@ -65,10 +65,18 @@ final class UndoIT {
                 client.atomic().increment("user/counter", 1);
                 says(
                         "102 keys kept a newer write or delete",
-                        run("cluster", "restore", "--checkpoint=" + temp + "/checkpoint", temp + "/b0", temp + "/b1"));
+                        run(
+                                "cluster",
+                                "restore",
+                                "--accept-mixed-data",
+                                "--checkpoint=" + temp + "/checkpoint",
+                                temp + "/b0",
+                                temp + "/b1"));
 
                 nodes.stop(2);
-                says("wrote " + (KEYS + 2) + " keys", run("import", "--overwrite", exportFromBackups()));
+                says(
+                        "wrote " + (KEYS + 2) + " keys",
+                        run("import", "--overwrite", "--rewind-atomic-keys", exportFromBackups()));
 
                 assertEquals("good".repeat(25), client.get("user/99").text());
                 assertEquals("new", client.get("other").text());

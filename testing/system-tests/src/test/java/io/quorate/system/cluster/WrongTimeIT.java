@@ -113,7 +113,8 @@ final class WrongTimeIT {
         assertSays(
                 2,
                 "export --backup",
-                run("cluster restore --accept-loss --doubtful-keys=keep " + temp.resolve("copy-0")));
+                run("cluster restore --accept-mixed-data --accept-loss --doubtful-keys=keep "
+                        + temp.resolve("copy-0")));
         assertSays(0, "counter", Cli.run("export", "--accept-loss", "--backup=" + temp.resolve("copy-0")));
         useSnapshot(0);
         restartAll();
