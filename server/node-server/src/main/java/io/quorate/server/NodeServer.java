@@ -293,8 +293,7 @@ public final class NodeServer implements AutoCloseable {
         }
         final String failure = diskFailure;
         final String reason = failure != null ? failure : node().notReady();
-        return reason == null
-                        && Nodes.partsOf(node()).store().repairClock().backlog().delaysReadiness()
+        return reason == null && Nodes.partsOf(node()).isComparingAfterRestart()
                 ? "the node has restarted, and still compares its keys with the other replicas"
                 : reason;
     }

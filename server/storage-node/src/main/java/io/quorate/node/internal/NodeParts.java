@@ -12,6 +12,7 @@ import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -202,6 +203,16 @@ public final class NodeParts {
     }
 
     // ---- monitoring
+
+    /** The members with which the node has yet to compare its keys since its restart. */
+    public List<String> uncomparedMembers() {
+        return store.repairClock().backlog().members();
+    }
+
+    /** Whether the node has restarted, and has not yet compared its keys with the members that can serve. */
+    public boolean isComparingAfterRestart() {
+        return store.repairClock().backlog().delaysReadiness();
+    }
 
     /** Tells the node that requests wait for a processor. A scheduled comparison then starts up to ten minutes later. */
     public void noteOverload() {

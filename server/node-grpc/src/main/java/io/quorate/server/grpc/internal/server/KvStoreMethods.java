@@ -197,12 +197,7 @@ public final class KvStoreMethods {
                     .setMaxBehindMs(Nodes.partsOf(storage).maxBehindMs())
                     .setCondition(ConditionMessages.of(storage.condition()))
                     .setRepairAge(ConditionMessages.of(
-                            storage.repairAge(),
-                            Nodes.partsOf(storage)
-                                    .store()
-                                    .repairClock()
-                                    .backlog()
-                                    .members()))
+                            storage.repairAge(), Nodes.partsOf(storage).uncomparedMembers()))
                     .setIsRestoring(new RecordImport(storage).isRestoring())
                     .setLimits(NodeLimits.newBuilder()
                             .setMaxKeyBytes(storage.config().maxKeyBytes())
