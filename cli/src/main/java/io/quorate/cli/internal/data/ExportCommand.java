@@ -187,7 +187,7 @@ public final class ExportCommand extends ListingCommand {
         if (atomicCount > 0) {
             pace.say(
                     "an import with --overwrite takes atomic keys only with " + Importer.REWIND
-                            + ": a counter then hands out its numbers a second time, and a deleted session or token returns."
+                            + ": with that, a counter hands out its numbers a second time, and a deleted session or token returns."
                             + " To leave them out, pass the file through jq -c 'select((.key or .keyBase64) and (.atomic | not))'");
         }
     }
