@@ -1,10 +1,12 @@
 package io.quorate.cli.internal.cluster;
 
+import io.quorate.cli.internal.members.AddedZones;
 import io.quorate.cli.support.internal.option.ServerList;
 import io.quorate.ring.NodeDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,22 +34,20 @@ public final class AddCommand extends MemberCommand {
             description = "Their share of the keys, relative to the other members (default: ${DEFAULT-VALUE}).")
     private int weight;
 
-    @Option(
-            names = "--zone",
-            paramLabel = "NAME",
-            defaultValue = "",
-            description =
-                    "Their zone, for example a rack. The replicas of a key are in different zones if there are enough"
-                            + " (default: none).")
-    private String zone;
+    @Mixin
+    private AddedZones zones;
 
     @Override
     List<NodeDescriptor> after(final List<NodeDescriptor> members) {
         final List<NodeDescriptor> after = new ArrayList<>(members);
         for (final String name : names) {
-            final NodeDescriptor added = ServerList.parseOne(spec, "HOST:PORT", name);
-            if (indexOf(after, added.name()) < 0) {
-                after.add(checked(() -> added.withWeight(weight).withZone(zone)));
+            final NodeDescriptor named = ServerList.parseOne(spec, "HOST:PORT", name);
+            final String zone = zoneOf(name);
+            if (indexOf(after, named.name()) < 0) {
+                final NodeDescriptor added =
+                        checked(() -> named.withWeight(weight).withZone(zone));
+                AddedZones.require(spec, members, added);
+                after.add(added);
             }
         }
         return after;
@@ -56,5 +56,10 @@ public final class AddCommand extends MemberCommand {
     @Override
     List<String> added() {
         return names;
+    }
+
+    @Override
+    String zoneOf(final String added) {
+        return zones.zoneOf(names.indexOf(added), names.size());
     }
 }

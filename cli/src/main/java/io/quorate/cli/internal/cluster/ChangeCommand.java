@@ -31,7 +31,8 @@ abstract class ChangeCommand implements Callable<Integer> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeCommand.class);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
-    private static final Set<String> OWN_OPTIONS = Set.of("--dry-run", "--stopped", "--force", "--weight", "--zone");
+    private static final Set<String> OWN_OPTIONS =
+            Set.of("--dry-run", "--stopped", "--force", "--weight", "--zone", "--zones");
 
     @Spec
     CommandSpec spec;

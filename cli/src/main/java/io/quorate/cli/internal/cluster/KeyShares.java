@@ -23,16 +23,31 @@ final class KeyShares {
                 .toList();
     }
 
+    /** A line for each member, with the share of the keys that it is a replica of after the change. */
+    static List<String> held(final RingState ring, final List<NodeDescriptor> after) {
+        final RingSnapshot to = FailureTolerance.place(ring, after);
+        return shares(to, (token, node) -> true, "will hold").toList();
+    }
+
     private static Stream<String> onlyIn(final RingSnapshot ring, final RingSnapshot other, final String verb) {
-        final int[] counts = new int[ring.nodeCount()];
         final int[] inOther = ring.nodes().stream()
                 .mapToInt(node -> other.indexOf(node.name()))
                 .toArray();
+        return shares(ring, (token, node) -> other.rankOf(other.slotOf(token), inOther[node]) < 0, verb);
+    }
+
+    /** Which copies count. */
+    private interface Copies {
+        boolean include(long token, int node);
+    }
+
+    private static Stream<String> shares(final RingSnapshot ring, final Copies copies, final String verb) {
+        final int[] counts = new int[ring.nodeCount()];
         for (long sample = 0; sample < 1 << SAMPLE_BITS; sample++) {
             final long token = sample << (Long.SIZE - SAMPLE_BITS);
             for (int rank = 0; rank < ring.replicaCount(); rank++) {
                 final int node = ring.replica(ring.slotOf(token), rank);
-                counts[node] += other.rankOf(other.slotOf(token), inOther[node]) < 0 ? 1 : 0;
+                counts[node] += copies.include(token, node) ? 1 : 0;
             }
         }
         return IntStream.range(0, counts.length)

@@ -33,11 +33,16 @@ abstract class MemberCommand extends ChangeCommand {
         return List.of();
     }
 
+    /** The zone that the command line gives one of those; empty for none. */
+    String zoneOf(final String added) {
+        return "";
+    }
+
     @Override
     void run(final RingState ring, final ChangeDriver driver) throws InterruptedException {
         final List<NodeDescriptor> after = after(ring.nodes());
         review(ring, ring.former().isEmpty() ? ring.nodes() : ring.former(), after);
-        added().forEach(name -> PlacementWarnings.ofAdded(spec, after.get(find(after, name))));
+        added().forEach(name -> PlacementWarnings.ofAdded(spec, after.get(find(after, name)), zoneOf(name)));
         if (isDryRun()) {
             if (ring.former().isEmpty()) {
                 // Refuses what the real command would.
@@ -49,12 +54,22 @@ abstract class MemberCommand extends ChangeCommand {
             say(MemberChange.describe(ring.nodes(), after));
             if (!after.isEmpty()) {
                 KeyShares.moved(ring, after).forEach(this::say);
+                showShares(ring, after);
             }
             if (ring.former().isEmpty() && !after.equals(ring.nodes())) {
                 showCheck(ring, after, driver);
             }
         } else {
+            showShares(ring, after);
             driver.change(this::after);
+        }
+    }
+
+    /** With zones, a weight says little: the only member of a zone holds every key. */
+    private void showShares(final RingState ring, final List<NodeDescriptor> after) {
+        if (after.size() > ring.nodes().size()) {
+            say("after the change:");
+            KeyShares.held(ring, after).forEach(this::say);
         }
     }
 

@@ -52,6 +52,11 @@ public final class ReplaceCommand extends MemberCommand {
     }
 
     @Override
+    String zoneOf(final String added) {
+        return zone == null ? "" : zone;
+    }
+
+    @Override
     List<String> added() {
         return List.of(replacement);
     }

@@ -50,13 +50,12 @@ public final class PlacementWarnings {
         }
     }
 
-    /** For a member that the command was to add. If it was one already, it has kept its zone and weight. */
-    public static void ofAdded(final CommandSpec spec, final NodeDescriptor member) {
+    /** For a member that the command was to add. If it was one already, it has kept its zone and weight. The given zone may be empty. */
+    public static void ofAdded(final CommandSpec spec, final NodeDescriptor member, final String zone) {
         final ParseResult given = spec.commandLine().getParseResult();
         final String group = "quorate " + spec.parent().name();
-        final String zone = given.matchedOptionValue("--zone", member.zone());
         final int weight = given.matchedOptionValue("--weight", member.weight());
-        if (!zone.equals(member.zone())) {
+        if (!zone.isEmpty() && !zone.equals(member.zone())) {
             warn(
                     spec,
                     "--zone=" + zone + " is not applied, since " + member.name() + " is a member already, "

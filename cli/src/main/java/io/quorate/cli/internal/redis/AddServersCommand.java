@@ -1,10 +1,12 @@
 package io.quorate.cli.internal.redis;
 
+import io.quorate.cli.internal.members.AddedZones;
 import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.ring.NodeDescriptor;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,20 +41,21 @@ final class AddServersCommand implements Callable<Integer> {
             description = "Their share of the keys, relative to the other members (default: ${DEFAULT-VALUE}).")
     private int weight;
 
-    @Option(
-            names = "--zone",
-            paramLabel = "NAME",
-            defaultValue = "",
-            description =
-                    "Their zone, for example a rack. The replicas of a key are in different zones if there are enough (default: none).")
-    private String zone;
+    @Mixin
+    private AddedZones zones;
 
     @Override
     public Integer call() throws InterruptedException {
-        return options.change(options.parse(names).stream().map(this::placed).toList(), List.of(), Map.of());
+        final List<NodeDescriptor> servers = options.parse(names);
+        return options.change(
+                IntStream.range(0, servers.size())
+                        .mapToObj(i -> placed(servers.get(i), zones.zoneOf(i, servers.size())))
+                        .toList(),
+                List.of(),
+                Map.of());
     }
 
-    private NodeDescriptor placed(final NodeDescriptor server) {
+    private NodeDescriptor placed(final NodeDescriptor server, final String zone) {
         try {
             return server.withWeight(weight).withZone(zone);
         } catch (final IllegalArgumentException e) {

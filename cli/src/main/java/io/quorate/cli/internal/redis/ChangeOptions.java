@@ -1,5 +1,6 @@
 package io.quorate.cli.internal.redis;
 
+import io.quorate.cli.internal.members.AddedZones;
 import io.quorate.cli.internal.members.PlacementWarnings;
 import io.quorate.cli.support.internal.option.HashKeyFile;
 import io.quorate.cli.support.internal.option.RedisServers;
@@ -81,11 +82,15 @@ final class ChangeOptions {
 
     /** Returns whether to make the change. */
     private boolean review(final RingState ring, final List<NodeDescriptor> after, final List<NodeDescriptor> added) {
+        for (final NodeDescriptor member : after) {
+            for (final NodeDescriptor named : added) {
+                if (List.of(member.name(), member.address()).contains(named.name())) {
+                    AddedZones.require(spec, ring.nodes(), member);
+                    PlacementWarnings.ofAdded(spec, member, named.zone());
+                }
+            }
+        }
         PlacementWarnings.ofChange(spec, ring, ring.nodes(), after);
-        after.stream()
-                .filter(member -> added.stream().anyMatch(named -> List.of(member.name(), member.address())
-                        .contains(named.name())))
-                .forEach(member -> PlacementWarnings.ofAdded(spec, member));
         if (isDryRun) {
             spec.commandLine().getOut().println(MemberChange.describe(ring.nodes(), after));
         }

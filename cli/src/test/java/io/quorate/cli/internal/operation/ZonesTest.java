@@ -51,7 +51,6 @@ final class ZonesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "add d:1 | % of the keys may lose their quorum if one zone fails: give a zone to d:1",
                 "add --zone=x d:1 | ^$",
                 "add --zone=x a:1 | ^$",
                 "add a:1 | ^$",
@@ -74,6 +73,26 @@ final class ZonesTest {
         final Cli.Result result = cluster(change + " --dry-run").expect(0, "");
 
         assertTrue(Pattern.compile(onLoopback(warning)).matcher(result.err()).find(), result::toString);
+    }
+
+    @Test
+    void shouldRefuseAMemberWithoutAZoneWhenTheClusterHasZones() {
+        cluster("init --members=a:1,b:1,c:1 --zones=x,y,z --vnodes=8");
+
+        cluster("add d:1").expect(2, "has no zone, but the cluster has the zones x, y, z.*--zone");
+        cluster("add --zones=x, d:1 e:1").expect(2, "has no zone");
+        cluster("add --zones=x,y d:1").expect(2, "2 values for 1 members");
+    }
+
+    @Test
+    void shouldGiveEachMemberItsZoneAndTellItsShareWhenAListIsAdded() {
+        cluster("init --members=a:1,b:1,c:1 --zones=x,y,z --vnodes=8");
+
+        final Cli.Result result =
+                cluster("add --dry-run --zones=x,y d:1 e:1").expect(0, onLoopback("c:1 will hold about 100.0%"));
+
+        assertEquals(1, result.out().split("will hold about 100.0%", -1).length - 1, result::toString);
+        assertEquals("", result.err());
     }
 
     @Test
@@ -106,7 +125,7 @@ final class ZonesTest {
         final String added = servers.get(3).address();
         Cli.run("redis", "init", "--durability=forgetful", target, "--zones=x,y,z")
                 .expect(0, "a member");
-        Cli.run("redis", "add", target, "--dry-run", added).expect(0, "give a zone to " + added);
+        Cli.run("redis", "add", target, "--dry-run", added).expect(2, "give it one by --zone");
         Cli.run("ring", target).expect(0, "members  3.*zones    every key survives");
         try (QuorateClient client = QuorateClient.connect(url)) {
             IntStream.range(0, 100).forEach(number -> {
@@ -115,8 +134,8 @@ final class ZonesTest {
             });
         }
 
-        Cli.run("redis", "add", target, added).expect(0, "give a zone to " + added);
-        Cli.run("ring", target, "--json").expect(0, "\"survivesZoneLoss\":false");
+        Cli.run("redis", "add", target, added).expect(2, "give it one by --zone");
+        Cli.run("redis", "add", target, "--zone=w", added).expect(0, "the zone w is new");
         Cli.run("redis", "add", target, "--zone=x", added).expect(0, "not applied.*quorate redis rezone");
         Cli.run("redis", "rezone", target, "x", "127.0.0.1:1").expect(2, "is not a member");
         assertEquals(
@@ -136,7 +155,6 @@ final class ZonesTest {
         }
         Cli.run("ring", target)
                 .expect(0, "zones    about 100.0% of the keys have no quorum, or may lose it.*until these");
-        Cli.run("ring", target, "--json").expect(0, "\"survivesZoneLoss\":false");
         Cli.run("export", target).expect(0, "100 plain keys and 100 atomic keys");
     }
 }
