@@ -107,11 +107,11 @@ record LimiterCalls(AtomicCalls keys, WindowLimit limit, RateLimiter.Fallback fa
                     }
                 };
         try {
-            return keys.beginForLimiter(
-                    counter,
-                    request,
-                    future,
-                    verdict -> counted(resultOf(allowance.onVerdict(counter, request, verdict))));
+            return keys.beginForLimiter(counter, request, future, verdict -> {
+                final PermitDecision decision = allowance.onVerdict(counter, request, verdict);
+                keys.engine().idleBlocks().watch(allowance, keys.timeoutNs());
+                return counted(resultOf(decision));
+            });
         } catch (final RuntimeException | Error e) {
             allowance.onFailure(request);
             throw e;

@@ -54,6 +54,9 @@ public final class Allowance {
     /** The one request at a time that may take a block. */
     private @Nullable PermitRequest refill;
 
+    /** Whether somebody looks after its block, to give it back once it is idle. */
+    private boolean isWatched;
+
     Allowance(final WindowLimit limit, final String key, final Env env) {
         this.limit = limit;
         this.key = key;
@@ -151,6 +154,35 @@ public final class Allowance {
         return unused == 0 || counterKey == null || env.nowNs() - latestEndNs >= 0
                 ? null
                 : new PermitReturn(counterKey, window, unused);
+    }
+
+    /** True if it has a block that nobody watches yet. The caller then asks {@link #takeIdleBlock} until {@link #staysWatched} is false. */
+    public synchronized boolean beginWatch() {
+        final boolean begins = block > 0 && !isWatched;
+        isWatched |= begins;
+        return begins;
+    }
+
+    /** Ends the watch if there is no block to give back any more. */
+    public synchronized boolean staysWatched() {
+        isWatched = block > 0 && env.nowNs() - latestEndNs < 0;
+        return isWatched;
+    }
+
+    /** As {@link #takeBlock}, if no call has come for so long. This client may ask for those permits again. */
+    public synchronized @Nullable PermitReturn takeIdleBlock(final long idleNs) {
+        final PermitReturn idle = env.nowNs() - usedNs < idleNs ? null : takeBlock();
+        left += idle == null ? 0 : idle.permits();
+        return idle;
+    }
+
+    /** Takes back a block that has surely not been returned. */
+    public synchronized void keep(final PermitReturn unreturned) {
+        if (unreturned.window() == window) {
+            block += unreturned.permits();
+            left = Math.max(0, left - unreturned.permits());
+            counterKey = unreturned.counter();
+        }
     }
 
     /** For the refusal that it has just given. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Allowance}s of all rate limiters of a client, in bounded memory. A key has a few possible slots, and a new one evicts the least
- * recently used of those. That loses its block, and never admits too much.
+ * recently used of those. Its block then serves no call, so that never admits too much.
  *
  * <p><b>Threads.</b> Thread-safe. A hit takes no lock.
  */

@@ -161,6 +161,36 @@ final class LimiterSimulationTest {
     }
 
     @Test
+    void shouldReturnABlockWhenItHasBeenIdleForSeconds() {
+        final Crowd crowd = withBlock();
+        watchBlock(crowd);
+
+        crowd.run(2 * Crowd.SECOND_NS);
+        assertTrue(countIn(crowd) > BLOCK_CALLS);
+        crowd.run(6 * Crowd.SECOND_NS);
+
+        assertEquals(BLOCK_CALLS, countIn(crowd));
+    }
+
+    @Test
+    void shouldReturnAnIdleBlockLaterWhenAnOutageComesBetween() {
+        final Crowd crowd = withBlock();
+        watchBlock(crowd);
+        crowd.run(2 * Crowd.SECOND_NS);
+
+        crowd.cut(0, 1);
+        crowd.run(10 * Crowd.SECOND_NS);
+        crowd.cut(0, -1);
+        crowd.run(15 * Crowd.SECOND_NS);
+
+        assertEquals(BLOCK_CALLS, countIn(crowd));
+    }
+
+    private void watchBlock(final Crowd crowd) {
+        crowd.engine(0).idleBlocks().watch(allowances.get(crowd.clients.get(0)), Crowd.TIMEOUT_NS);
+    }
+
+    @Test
     void shouldReturnNothingWhenAnotherClientHasResetTheWindow() {
         final Crowd crowd = withBlock();
         crowd.await(crowd.call(1, Changes.DELETE, Crowd.TIMEOUT_NS));
