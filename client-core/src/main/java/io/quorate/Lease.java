@@ -7,6 +7,7 @@ import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.error.LeaseLostException;
 import io.quorate.error.QuorateException;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.validation.internal.KeyText;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -198,10 +199,12 @@ public final class Lease implements AutoCloseable {
         final String reason = unseenLoss;
         return reason == null
                 ? null
-                : new LeaseLostException(
-                        "lease " + this + " may have been lost during the work, since " + reason
-                                + ". The work has run, perhaps beside another holder's: check its effects, and see result()",
-                        result);
+                : ErrorKeys.attach(
+                        new LeaseLostException(
+                                "lease " + this + " may have been lost during the work, since " + reason
+                                        + ". The work has run, perhaps beside another holder's: check its effects, and see result()",
+                                result),
+                        calls.key(name));
     }
 
     /**

@@ -9,6 +9,7 @@ import io.quorate.engine.internal.atomic.OpenWork;
 import io.quorate.error.LeaseLostException;
 import io.quorate.error.LeaseNotAcquiredException;
 import io.quorate.error.QuorateException;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.validation.internal.KeyText;
 import io.quorate.validation.internal.OptionChecks;
 import java.time.Duration;
@@ -137,9 +138,11 @@ final class LeaseRequest {
     }
 
     private LeaseNotAcquiredException notAcquired() {
-        return new LeaseNotAcquiredException("others have held lease \"" + KeyText.of(calls.key(name))
-                + "\" for the whole wait of " + TimeUnit.NANOSECONDS.toMillis(request.waitNs())
-                + " ms, so the work has not run: wait longer, or try later");
+        return ErrorKeys.attach(
+                new LeaseNotAcquiredException("others have held lease \"" + KeyText.of(calls.key(name))
+                        + "\" for the whole wait of " + TimeUnit.NANOSECONDS.toMillis(request.waitNs())
+                        + " ms, so the work has not run: wait longer, or try later"),
+                calls.key(name));
     }
 
     @SuppressWarnings("NullableOptional") // the result of a future that has failed

@@ -1,5 +1,7 @@
 package io.quorate.error;
 
+import io.quorate.error.internal.ErrorKeys;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +24,11 @@ public final class UndecodableValueException extends QuorateException {
     public UndecodableValueException(final String message, final String key, final ErrorDetails details) {
         super(message, details);
         this.key = key;
+        ErrorKeys.attach(this, key.getBytes(StandardCharsets.UTF_8));
     }
 
     /** {@return the whole key, with the map's prefix} */
+    @Override
     public String key() {
         return key;
     }

@@ -5,6 +5,7 @@ import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.metrics.OperationKind;
 import io.quorate.validation.internal.KeyText;
 import java.util.List;
@@ -37,7 +38,7 @@ final class BatchErrors {
 
     QuorateException notStarted(final byte[] key, final BatchStage stage) {
         if (count++ < MAX_OWN_ERRORS) {
-            return errorOf("key \"" + KeyText.of(key) + '"', stage);
+            return ErrorKeys.attach(errorOf("key \"" + KeyText.of(key) + '"', stage), key.clone());
         }
         if (shared == null) {
             shared = errorOf("a key", stage);

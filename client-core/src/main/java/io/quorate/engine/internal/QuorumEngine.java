@@ -614,7 +614,7 @@ public final class QuorumEngine implements Engine {
         for (int i = 0; i < ring.replicaCount(slot); i++) {
             replicas.add(current.node(ring.replica(slot, i)).status(env.nowNs()));
         }
-        return new Explanation(KeyText.of(key), hash, ring.token(slot), ring.epoch(), List.copyOf(replicas));
+        return new Explanation(KeyText.withItsEnd(key), hash, ring.token(slot), ring.epoch(), List.copyOf(replicas));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.quorate.validation.internal;
 
 import io.quorate.ring.KeyHash;
 import java.util.HexFormat;
+import java.util.Objects;
 
 /**
  * Formats a key for messages and logs: readable, on one line, bounded.
@@ -10,11 +11,17 @@ import java.util.HexFormat;
  * that. A longer key also gets its length and a short hash, which distinguish keys with the same start:
  * {@code user/42...(300 bytes, #9f86d081)}.
  *
+ * <p>The end of a key is often a secret, such as a session ID, and messages end up in logs. So {@link #of} shows at most {@value #MAX_TAIL_BYTES} bytes
+ * behind the last {@code /} or {@code :}.
+ *
  * <p><b>Threads.</b> Thread-safe; pure functions. <b>Allocation.</b> One string; for the cold path.
  */
 public final class KeyText {
     /** Longest part of the escaped key that is shown, in characters. */
     public static final int MAX_CHARS = 64;
+
+    /** Enough to find a key among its neighbours, and too few to use an ID. */
+    public static final int MAX_TAIL_BYTES = 8;
 
     private static final int ESCAPE_CHARS = 4;
 
@@ -40,14 +47,27 @@ public final class KeyText {
      * @throws IndexOutOfBoundsException if the range is not inside the array
      */
     public static String of(final byte[] bytes, final int offset, final int length) {
-        // Hashing first also checks the range.
+        Objects.checkFromIndexSize(offset, length, bytes.length);
+        int tailAt = offset + length;
+        while (tailAt > offset && bytes[tailAt - 1] != '/' && bytes[tailAt - 1] != ':') {
+            tailAt--;
+        }
+        return format(bytes, offset, length, tailAt + MAX_TAIL_BYTES);
+    }
+
+    /** Formats a key for somebody who has asked for it, or has typed it. */
+    public static String withItsEnd(final byte[] bytes) {
+        return format(bytes, 0, bytes.length, bytes.length);
+    }
+
+    private static String format(final byte[] bytes, final int offset, final int length, final int hiddenFrom) {
         final long hash = KeyHash.XXH3_64.hash(bytes, offset, length);
         final HexFormat hex = HexFormat.of();
         final StringBuilder out = new StringBuilder();
         for (int i = offset; i < offset + length; i++) {
             final byte b = bytes[i];
             final boolean plain = TextRules.isPrintable(b) && b != '\\';
-            if (out.length() + (plain ? 1 : ESCAPE_CHARS) > MAX_CHARS) {
+            if (i >= hiddenFrom || out.length() + (plain ? 1 : ESCAPE_CHARS) > MAX_CHARS) {
                 return out.append("...(")
                         .append(length)
                         .append(" bytes, #")

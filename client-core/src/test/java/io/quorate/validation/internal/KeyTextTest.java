@@ -9,6 +9,8 @@ import io.quorate.ring.KeyHash;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KeyTextTest {
     @Test
@@ -31,7 +33,7 @@ class KeyTextTest {
     @Test
     void shouldShow64CharactersWhole() {
         assertEquals("k".repeat(64), text("k".repeat(64)));
-        assertEquals("\\xff".repeat(16), KeyText.of(HexFormat.of().parseHex("ff".repeat(16))));
+        assertEquals("\\xff".repeat(16), KeyText.withItsEnd(HexFormat.of().parseHex("ff".repeat(16))));
     }
 
     @Test
@@ -39,7 +41,7 @@ class KeyTextTest {
         final byte[] key = "k".repeat(65).getBytes(StandardCharsets.US_ASCII);
         final String hash =
                 HexFormat.of().toHexDigits(KeyHash.XXH3_64.hash(key, 0, 65)).substring(0, 8);
-        assertEquals("k".repeat(64) + "...(65 bytes, #" + hash + ")", KeyText.of(key));
+        assertEquals("k".repeat(64) + "...(65 bytes, #" + hash + ")", KeyText.withItsEnd(key));
     }
 
     @Test
@@ -61,7 +63,20 @@ class KeyTextTest {
         assertThrows(IndexOutOfBoundsException.class, () -> KeyText.of(bytes, 4, 3));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "session/12345678, session/12345678",
+        "session/123456789, session/12345678...(17 bytes",
+        "app:sessions:1234-5678-9, app:sessions:1234-567...(24 bytes",
+        "123456789, 12345678...(9 bytes",
+        "customers-of-today/, customers-of-today/"
+    })
+    void shouldShowEightCharactersWhenMoreFollowTheLastSeparator(final String key, final String shown) {
+        final byte[] amid = ("a/" + key + "/z").getBytes(StandardCharsets.UTF_8);
+        assertEquals(shown, KeyText.of(amid, 2, key.length()).split(",", -1)[0]);
+    }
+
     private static String text(final String key) {
-        return KeyText.of(key.getBytes(StandardCharsets.UTF_8));
+        return KeyText.withItsEnd(key.getBytes(StandardCharsets.UTF_8));
     }
 }

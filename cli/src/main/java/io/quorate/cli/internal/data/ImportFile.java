@@ -235,7 +235,7 @@ final class ImportFile {
     }
 
     private static String shown(final @Nullable String text) {
-        return KeyText.of(String.valueOf(text).getBytes(StandardCharsets.UTF_8));
+        return KeyText.withItsEnd(String.valueOf(text).getBytes(StandardCharsets.UTF_8));
     }
 
     private IOException bad(final String problem) {

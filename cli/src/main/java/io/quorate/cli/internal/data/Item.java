@@ -99,7 +99,7 @@ public record Item(
         if (state == null) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "atomic key " + KeyText.of(AtomicNames.keyOf(record.key()))
+                    "atomic key " + KeyText.withItsEnd(AtomicNames.keyOf(record.key()))
                             + " has an unknown format: use the release that wrote it");
         }
         final Entry entry = state.entry();

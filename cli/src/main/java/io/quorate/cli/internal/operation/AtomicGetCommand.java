@@ -40,7 +40,7 @@ final class AtomicGetCommand extends KeyCommand {
                     AtomicOperations.explained(() -> connected.atomic().get(key));
             final Item value = Item.of(key, found);
             if (value == null) {
-                warn("atomic key " + KeyText.of(key) + " is absent");
+                warn("atomic key " + KeyText.withItsEnd(key) + " is absent");
                 Hints.onAbsent(connected, Item.Kind.ATOMIC, key, "get").ifPresent(this::warn);
                 return ExitCode.FAILED;
             }

@@ -51,7 +51,8 @@ final class AtomicOperations {
         if (!result.applied()) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "the condition failed: atomic key " + KeyText.of(key) + " holds " + describe(result.value()));
+                    "the condition failed: atomic key " + KeyText.withItsEnd(key) + " holds "
+                            + describe(result.value()));
         }
         return result;
     }

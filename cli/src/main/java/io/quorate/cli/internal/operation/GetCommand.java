@@ -41,7 +41,7 @@ public final class GetCommand extends KeyCommand {
             }
             final Item value = Item.of(bytes, result);
             if (value == null) {
-                warn("key " + KeyText.of(bytes) + " is absent");
+                warn("key " + KeyText.withItsEnd(bytes) + " is absent");
                 Hints.onAbsent(connected, Item.Kind.PLAIN, bytes, "get").ifPresent(this::warn);
                 return ExitCode.FAILED;
             }

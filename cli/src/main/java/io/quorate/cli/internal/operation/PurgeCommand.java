@@ -58,7 +58,7 @@ public final class PurgeCommand extends KeyCommand {
         try (QuorateClient connected = connect()) {
             final Version held = newest(connected, key);
             if (!isFromTheFuture(held)) {
-                warn("key " + KeyText.of(key) + " has no version from the future"
+                warn("key " + KeyText.withItsEnd(key) + " has no version from the future"
                         + (held == null ? "" : ", only version " + held));
                 return ExitCode.FAILED;
             }
@@ -72,7 +72,7 @@ public final class PurgeCommand extends KeyCommand {
             final Version state = newest(connected, AtomicNames.stateOf(key));
             final Version promise = newest(connected, AtomicNames.promiseOf(key));
             if (!isFromTheFuture(state) && !isFromTheFuture(promise)) {
-                warn("atomic key " + KeyText.of(key) + " has no version from the future");
+                warn("atomic key " + KeyText.withItsEnd(key) + " has no version from the future");
                 return ExitCode.FAILED;
             }
             // The promise last: it keeps writers out until the state is gone.

@@ -240,10 +240,10 @@ final class Preflight {
                 .filter(record -> !record.tombstone())
                 .map(PeerEntry::key)
                 .toList();
-        keys.forEach(key -> say.accept("left out: key " + KeyText.of(key) + " (--key-hex "
+        keys.forEach(key -> say.accept("left out: key " + KeyText.withItsEnd(key) + " (--key-hex "
                 + HexFormat.of().formatHex(key) + ")"));
         if (!keys.isEmpty() && !acceptsLoss) {
-            throw refusal(Numbers.counted(keys.size(), "key") + ", such as " + KeyText.of(keys.get(0))
+            throw refusal(Numbers.counted(keys.size(), "key") + ", such as " + KeyText.withItsEnd(keys.get(0))
                     + ", cannot be restored, since the last 8 bytes are now reserved for atomic keys: with the release that"
                     + " wrote them, copy them to other names and delete them; or add --accept-loss to go without them");
         }

@@ -10,6 +10,7 @@ import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.metrics.SlowCall;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
@@ -59,6 +60,7 @@ final class Answers {
     void fail(final AtomicCall call, final QuorateException cause) {
         // The cause may be that of one phase, which several calls share.
         final QuorateException error = AtomicErrors.of(call, WaitedTime.restate(cause, env.nowNs() - call.beginNs));
+        ErrorKeys.attach(error, call.key);
         if (error.outcome() == Outcome.INDETERMINATE) {
             ballots.becomeAnotherWriter();
         }

@@ -5,6 +5,7 @@ import io.quorate.engine.internal.observe.TimeAccount;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.error.QuorateException;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Entry;
@@ -154,7 +155,9 @@ public final class AtomicCall extends Proposal implements Runnable {
     @Override
     protected @Nullable QuorateException refusalOf(
             final Change asked, final @Nullable Entry present, final Change.Edit edit) {
-        return handler.lease() == null ? LeaseGuard.refusalOf(key, asked, present, edit) : null;
+        final QuorateException refusal =
+                handler.lease() == null ? LeaseGuard.refusalOf(key, asked, present, edit) : null;
+        return refusal == null ? null : ErrorKeys.attach(refusal, key);
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.internal.ClientMetrics;
@@ -54,6 +55,7 @@ public final class AtomicEngine {
     private final Feeds feeds;
     private final ClientPressure pressure;
     private final KeyDrivers drivers;
+    private final IdleBlocks idleBlocks;
     private final AtomicReference<@Nullable Limiters> limiters = new AtomicReference<>();
 
     private final OpenWork work = new OpenWork();
@@ -97,6 +99,7 @@ public final class AtomicEngine {
                 metrics,
                 accounting.slowCalls(),
                 fault -> listener.onFault("an atomic key", fault));
+        this.idleBlocks = new IdleBlocks(this, drivers);
     }
 
     /** Wraps a change that runs user code, for one operation. */
@@ -110,6 +113,10 @@ public final class AtomicEngine {
             limiters.compareAndSet(null, new Limiters(env));
         }
         return Objects.requireNonNull(limiters.get());
+    }
+
+    public IdleBlocks idleBlocks() {
+        return idleBlocks;
     }
 
     /** The limit of the rounds in flight. */
@@ -185,7 +192,7 @@ public final class AtomicEngine {
         return new PermitReturns(this, made == null ? null : made.allowances(), gate.maxOperations(), timeoutNs);
     }
 
-    /** Starts an operation of the close itself. */
+    /** Starts a return of permits, which the close itself makes too. */
     void beginWhileClosing(
             final byte[] key, final Change change, final long timeoutNs, final AtomicCall.Handler handler) {
         begin(key, null, change, timeoutNs, handler, null);
@@ -225,7 +232,7 @@ public final class AtomicEngine {
                 change.kind() == Change.Kind.GET ? OperationKind.ATOMIC_GET : OperationKind.ATOMIC_WRITE;
         final long bytes = (long) key.length + (value == null ? 0 : value.length);
         final AtomicCall call = new AtomicCall(kind, key, bytes, change, env.nowNs(), timeoutNs, handler, drivers);
-        QuorateException error = refusal;
+        QuorateException error = refusal == null ? null : ErrorKeys.attach(refusal, key);
         if (error == null && !WaitingCaller.isBlocked(handler.caller()) && drivers.mailbox.isCongested()) {
             if (WaitingCaller.tryDefer(handler.caller())) {
                 return call;

@@ -77,7 +77,7 @@ public final class SlowCalls {
         final SlowCall account = new SlowCall(
                 kind,
                 batch == null ? operation : batch.operation(),
-                KeyText.of(key),
+                KeyText.withItsEnd(key),
                 showsKeys,
                 1,
                 latencyNs,

@@ -14,6 +14,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.UnsupportedException;
 import io.quorate.error.ValidationException;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.quorum.internal.Decision;
 import io.quorate.quorum.internal.OperationState;
 import io.quorate.transport.ReplicaListener;
@@ -101,6 +102,10 @@ final class Failures {
     }
 
     static QuorateException of(final OperationFacts facts, final OperationState state) {
+        return ErrorKeys.attach(withoutKey(facts, state), facts.request().copyOfKey());
+    }
+
+    private static QuorateException withoutKey(final OperationFacts facts, final OperationState state) {
         // Whether an operation on an atomic key is in doubt is not for one of its phases to say.
         final boolean isWrite = facts.operation() != OperationCodes.GET && !OperationCodes.isPhase(facts.operation());
         final Outcome outcome = isWrite && state.mayHaveApplied() ? Outcome.INDETERMINATE : Outcome.NOT_APPLIED;

@@ -18,11 +18,13 @@ import io.quorate.error.ClientClosedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.QuorateException;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.quorum.internal.OperationLimits;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.version.Version;
 import io.quorate.version.internal.HybridLogicalClock;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -130,7 +132,7 @@ public final class OperationStart {
         }
         error = error == null ? notReady(attachment) : error;
         if (error != null) {
-            return refuse(operation, error, null, handler, attachment);
+            return refuse(operation, withKey(error, key, keyOffset, keyLength), null, handler, attachment);
         }
 
         final Topology current = Objects.requireNonNull(topology.get());
@@ -141,7 +143,7 @@ public final class OperationStart {
         error = unfitReplicas(
                 operation, intent, current, ringSlot, areHealthy, key, keyOffset, keyLength, NO_BYTES, 0, 0);
         if (error != null) {
-            return refuse(operation, error, null, handler, attachment);
+            return refuse(operation, withKey(error, key, keyOffset, keyLength), null, handler, attachment);
         }
         final OperationSlot slot = admit(loop, operation, keyLength, null, handler, attachment);
         if (slot == null) {
@@ -198,7 +200,7 @@ public final class OperationStart {
         }
         error = error == null ? notReady(attachment) : error;
         if (error != null) {
-            return refuse(operation, error, resumed, handler, attachment);
+            return refuse(operation, withKey(error, key, keyOffset, keyLength), resumed, handler, attachment);
         }
 
         final Topology current = Objects.requireNonNull(topology.get());
@@ -219,7 +221,7 @@ public final class OperationStart {
                 valueOffset,
                 valueLength);
         if (error != null) {
-            return refuse(operation, error, resumed, handler, attachment);
+            return refuse(operation, withKey(error, key, keyOffset, keyLength), resumed, handler, attachment);
         }
 
         // Before anything is acquired, because a clock out of range throws.
@@ -383,13 +385,19 @@ public final class OperationStart {
     }
 
     /** A write that is {@code resumed} stays in doubt. */
+    private static QuorateException withKey(
+            final QuorateException error, final byte[] key, final int offset, final int length) {
+        return ErrorKeys.attach(error, Arrays.copyOfRange(key, offset, offset + length));
+    }
+
     private long refuse(
             final byte operation,
             final QuorateException cause,
             final @Nullable Version resumed,
             final DecisionHandler handler,
             final Object attachment) {
-        final QuorateException error = resumed == null ? cause : Failures.stillOpen(cause, resumed);
+        final QuorateException error =
+                resumed == null ? cause : ErrorKeys.attach(Failures.stillOpen(cause, resumed), cause.keyBytes());
         accounting.refused(operation, error, attachment);
         final RefusedView view = new RefusedView(error);
         shards.run(() -> {

@@ -5,6 +5,7 @@ import io.quorate.error.InDoubtException;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
+import io.quorate.error.internal.ErrorKeys;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -31,7 +32,13 @@ public final class WaitedTime {
     private WaitedTime() {}
 
     /** Returns a copy that differs only in its time, or the error itself if that names no time or the right one. */
+    @SuppressWarnings("ReferenceEquality") // only a copy needs the key
     public static QuorateException restate(final QuorateException error, final long waitedNs) {
+        final QuorateException restated = withTime(error, waitedNs);
+        return restated == error ? error : ErrorKeys.attach(restated, error.keyBytes());
+    }
+
+    private static QuorateException withTime(final QuorateException error, final long waitedNs) {
         final String told = String.valueOf(error.getMessage());
         final MatchResult time = findTime(told);
         final long waitedMs = TimeUnit.NANOSECONDS.toMillis(waitedNs);

@@ -85,7 +85,7 @@ final class Findings {
     /** The keys of a trace may be any bytes. */
     private static String text(final byte[] key) {
         final String text = new String(key, StandardCharsets.ISO_8859_1);
-        return text.chars().allMatch(c -> c >= ' ' && c <= '~') ? text : KeyText.of(key);
+        return text.chars().allMatch(c -> c >= ' ' && c <= '~') ? text : KeyText.withItsEnd(key);
     }
 
     private long sinceLoad(final long time) {

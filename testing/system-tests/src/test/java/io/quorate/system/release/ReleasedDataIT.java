@@ -14,6 +14,7 @@ import io.quorate.cli.Cli;
 import io.quorate.cli.TestNodes;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.error.UnsupportedException;
+import io.quorate.error.ValidationException;
 import io.quorate.node.SyncOptions;
 import io.quorate.redis.internal.TestRedis;
 import io.quorate.ring.RingConfig;
@@ -405,6 +406,8 @@ class ReleasedDataIT {
 
             // The release has renewed this one for a century.
             assertEquals(Optional.empty(), keys.acquire("held-lease", LEASE_TTL, Duration.ZERO));
+            assertThrows(ValidationException.class, () -> keys.delete("held-lease"));
+            keys.set("held-lease", "no lease");
             keys.delete("held-lease");
             for (final String name : List.of("held-lease", "lapsed-lease")) {
                 final long token = Long.parseLong(

@@ -111,7 +111,7 @@ final class Eraser {
         final List<Lane> open = new ArrayList<>(batch);
         for (int tries = 0; !open.isEmpty(); tries++) {
             if (tries == MAX_TRIES) {
-                throw failure(KeyText.of(open.get(0).key) + ": " + open.get(0).problem);
+                throw failure(KeyText.withItsEnd(open.get(0).key) + ": " + open.get(0).problem);
             }
             open.forEach(lane -> operation.accept(lane.call, lane.key));
             if (!ended.tryAcquire(open.size(), timeoutNs, TimeUnit.NANOSECONDS)) {

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,7 @@ public final class GuardedNode implements NodeHandler {
             node.handle(read.flags(request.flags() | StorageNode.FLAG_READ_ONLY_CLIENT), reply, sink);
         } else if (grant.allows(request)) {
             if (Grant.needed(request) == Role.ADMIN || (request.kind() == ReplicaRequest.SCAN && isNewScan(request))) {
-                log.admin(principal.name(), address, actionOf(request));
+                log.admin(principal.name(), address, actionOf(request, KeyText::withItsEnd));
             }
             node.handle(
                     request,
@@ -151,12 +152,12 @@ public final class GuardedNode implements NodeHandler {
     }
 
     private String refusalOf(final ReplicaRequest request) {
-        final String refusal = principal.name() + " may not " + actionOf(request);
+        final String refusal = principal.name() + " may not " + actionOf(request, KeyText::of);
         log.denied(refusal);
         return refusal;
     }
 
-    private static String actionOf(final ReplicaRequest request) {
+    private static String actionOf(final ReplicaRequest request, final Function<byte[], String> keyText) {
         final String verb =
                 switch (request.kind()) {
                     case ReplicaRequest.READ, ReplicaRequest.READ_VERSION -> "get";
@@ -179,7 +180,7 @@ public final class GuardedNode implements NodeHandler {
         if (request.keyLength() == 0) {
             return verb;
         }
-        return verb + " key " + KeyText.of(keyOf(request));
+        return verb + " key " + keyText.apply(keyOf(request));
     }
 
     private static byte[] keyOf(final ReplicaRequest request) {
