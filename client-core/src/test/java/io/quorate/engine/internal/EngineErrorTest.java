@@ -177,7 +177,7 @@ class EngineErrorTest {
 
     @Test
     void shouldEscapeAndCutTheKey() {
-        final String key = "line\nbreak\u001b[31m\\" + "x".repeat(200);
+        final String key = "line\nbreak\u001b[31m\\" + "x".repeat(200) + "/";
         final Outcome outcome = rig.put(key, SECRET);
         rig.env.advance(rig.timing().requestTimeoutNs());
         final String message = outcome.failure(QuorumNotMetException.class).getMessage();

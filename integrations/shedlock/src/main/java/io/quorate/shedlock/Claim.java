@@ -10,6 +10,7 @@ import io.quorate.version.Version;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,9 @@ final class Claim {
 
     private static final int MAX_DOUBTS = 3;
     private static final Duration SHORTEST_TTL = Duration.ofMillis(1);
+
+    /** What the cluster adds to the shortest TTL, at most. */
+    private static final Duration ROUNDING = Duration.ofMillis(5);
 
     private final AtomicKeys keys;
     private final String key;
@@ -80,9 +84,14 @@ final class Claim {
     void release() {
         final Instant until = heldUntil;
         if (until != null && Duration.ofNanos(System.nanoTime() - grantedNs).compareTo(minimumHold) < 0) {
-            // The expiry in the answer cannot tell that the minimum hold is over: one wrong clock may have made it
-            // late.
-            write(own -> keys.withExpiry(until).replace(key, owner, Objects.requireNonNull(own)));
+            final long beganNs = System.nanoTime();
+            final AtomicValue kept =
+                    write(own -> keys.withExpiry(until).replace(key, owner, Objects.requireNonNull(own)));
+            if (kept.expiresAt() != null && kept.expiresAt().isAfter(until)) {
+                // The minimum hold seems to be over, but one wrong clock can make it seem so. So the key is not
+                // deleted. With right clocks, it expires within the time of the call.
+                LockSupport.parkNanos(System.nanoTime() - beganNs + ROUNDING.toNanos());
+            }
             return;
         }
         keys.release(key, owner);

@@ -62,6 +62,9 @@ final class Importer {
     /** Replies bring the stored values, which may be far larger than the file's. This follows the largest of late. */
     private final AtomicInteger replyBytes = new AtomicInteger(FIRST_REPLY_BYTES);
 
+    /** The members' clocks decide what has expired, since this machine's may be wrong. */
+    private final long clusterAheadMs;
+
     Importer(
             final QuorateClient client,
             final Duration timeout,
@@ -72,6 +75,7 @@ final class Importer {
                 .withWantPrevious(false)
                 .withTimeout(Collections.max(List.of(timeout, SHORTEST_TIMEOUT)));
         this.overwrites = overwrites;
+        this.clusterAheadMs = medianOffsetMs(client);
         this.rewindsAtomicKeys = rewindsAtomicKeys;
         this.gets = new Batcher<>(keys -> client.async().getAllBytes(keys, CallOptions.DEFAULT));
         this.puts = new Batcher<>(items -> client.async()
@@ -148,9 +152,17 @@ final class Importer {
         }
     }
 
+    private static long medianOffsetMs(final QuorateClient client) {
+        final long[] offsetsMs = client.nodes().stream()
+                .flatMapToLong(node -> node.clockOffsetMs().stream())
+                .sorted()
+                .toArray();
+        return offsetsMs.length == 0 ? 0 : offsetsMs[(offsetsMs.length - 1) / 2];
+    }
+
     private CompletableFuture<Effect> writeAtomic(final Item item) {
         final Instant expires = item.expires();
-        if (expires != null && expires.isBefore(Instant.now())) {
+        if (expires != null && expires.isBefore(Instant.now().plusMillis(clusterAheadMs))) {
             return CompletableFuture.completedFuture(Effect.EXPIRED);
         }
         if (overwrites && !rewindsAtomicKeys) {

@@ -72,6 +72,11 @@ final class WrongTimeIT {
         assertEquals(3_600, nodes.node(0).metric("quorate_node_clock_offset_seconds"), 30);
         assertSays(1, "correct the wrong clock", runAt("+60m", "atomic put key early"));
         assertSays(1, "correct the wrong clock", runAt("+60m", "put key early"));
+        Files.writeString(
+                temp.resolve("token.jsonl"),
+                "{\"key\":\"token\",\"value\":\"valid\",\"atomic\":true,\"expires\":\""
+                        + Instant.now().plusSeconds(1_800) + "\"}");
+        assertSays(1, "correct the wrong clock", runAt("+60m", "import token.jsonl"));
         assertSays(0, "problem  this machine's clock is \\d+ s ahead", runAt("+5m", "ring --wait-healthy=1m"));
 
         restart(0, at("-60s"));

@@ -71,7 +71,7 @@ final class AtomicPageTest {
 
         assertEquals(
                 List.of(
-                        "the code is 4711",
+                        "the code was 4711",
                         "the name is yours",
                         "visit number 1",
                         "replaced",
@@ -82,7 +82,7 @@ final class AtomicPageTest {
                         "the job runs here",
                         "written by the leader",
                         "the lock is mine, for at most five minutes",
-                        "the code is 4711",
+                        "the code was 4711",
                         "taken by user-17",
                         "visit number 2",
                         "replaced",
