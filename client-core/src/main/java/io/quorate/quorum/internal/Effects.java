@@ -1,8 +1,6 @@
 package io.quorate.quorum.internal;
 
-import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.transport.ReplicaRequest;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The actions that a state machine requests. One implementation serves production and simulation, another exhaustive search.
@@ -68,15 +66,6 @@ public interface Effects {
     /** Whether a send to a replica may have reached it twice. */
     default boolean mayHaveDuplicated(final int replica) {
         return true;
-    }
-
-    /**
-     * {@return what a replica's clock has said lately to any operation; null if that is not known}
-     *
-     * @param replica index in the preference list
-     */
-    default @Nullable Clocks recentClockOf(final int replica) {
-        return null;
     }
 
     /**

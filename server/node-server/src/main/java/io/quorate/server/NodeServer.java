@@ -18,6 +18,7 @@ import io.quorate.server.NodeStartException.Step;
 import io.quorate.server.grpc.GrpcNodeServer;
 import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.server.grpc.internal.calls.GrpcPeers;
+import io.quorate.server.grpc.internal.server.OwnCertificate;
 import io.quorate.time.SystemEnv;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -139,6 +140,7 @@ public final class NodeServer implements AutoCloseable {
             throw new NodeStartException(Step.LISTEN, String.valueOf(e.getMessage()), e);
         }
         final NodeConfig config = joinRing(own);
+        OwnCertificate.check(options.tls(), options.access(), config);
         // While members change, the former ones have the keys.
         peers = new GrpcPeers(
                 Stream.concat(config.former().stream(), config.members().stream())

@@ -4,7 +4,6 @@ import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.time.Env;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a node's wall clock said lately.
@@ -60,11 +59,6 @@ public final class NodeClock {
     public synchronized long latestMs(final long nowNs, final long nowMs) {
         final boolean isUsable = isKnown(nowNs, nowMs) && heardNs - askedNs <= MAX_REPLY_NS;
         return isUsable ? nodeMs + TimeUnit.NANOSECONDS.toMillis(nowNs - askedNs) : UNKNOWN;
-    }
-
-    /** Its last reading, or null if that says nothing of the present. */
-    public synchronized @Nullable Clocks recent() {
-        return isKnown(env.nowNs(), env.wallMs()) ? new Clocks(nodeMs, nodeMs, askedNs, heardNs) : null;
     }
 
     /** How far it is ahead of this client's clock, or if negative behind. A slow reply makes it seem closer, never further. */

@@ -31,7 +31,6 @@ import io.quorate.quorum.internal.Effects;
 import io.quorate.quorum.internal.GetMachine;
 import io.quorate.quorum.internal.OperationState;
 import io.quorate.quorum.internal.QuorumMachine;
-import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.transport.Capabilities;
@@ -546,11 +545,6 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     @Override
     public boolean mayHaveDuplicated(final int replica) {
         return node(replica).connection().mayHaveDuplicated();
-    }
-
-    @Override
-    public @Nullable Clocks recentClockOf(final int replica) {
-        return node(replica).clock().recent();
     }
 
     @Override

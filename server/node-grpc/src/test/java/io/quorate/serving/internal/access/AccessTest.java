@@ -372,6 +372,18 @@ class AccessTest {
     }
 
     @Test
+    void shouldGiveNoRightsWhenAClientsCertificateAlsoNamesAMembersHost() throws Exception {
+        final Duration day = Duration.ofDays(1);
+
+        // The first name also names the files.
+        assertEquals(
+                Status.Code.PERMISSION_DENIED, scan(authority.issue(day, "127.0.0.9", "127.0.0.1", "reader.example")));
+        assertEquals(Status.Code.UNAUTHENTICATED, scan(authority.issue(day, "revoked.example", "127.0.0.1")));
+        assertEquals(Status.Code.UNAUTHENTICATED, scan(authority.issue(day, "revoked.example", "member.example")));
+        assertEquals(Status.Code.OK, scan(ofNode));
+    }
+
+    @Test
     void shouldTakeAWildcardForAMemberOnlyWhenTheNodeHasTheSameNames() throws Exception {
         final Duration day = Duration.ofDays(1);
         final TestCertificate ofDomain = authority.issue(day, "example", "*.example");

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Decides who calls a node, and what they may do.
  *
  * <p>A call with a token is from the token's principal, any other from the principal in the client's certificate.
- * Whoever has a certificate for the host of a member of the ring is a member, and has the role admin.
+ * A caller is a member, and has the role admin, if its certificate {@linkplain PeerIdentity#belongsTo belongs to} the host of a member of the ring.
+ * So it is if the certificate has the same names as this node's, since nodes may share one.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -99,12 +100,11 @@ public final class Access {
             return new Refused(ReplicaListener.CODE_UNAUTHENTICATED, "too many failed logins from this address");
         }
         final Role needed = call == Call.KEYS ? Role.READ : Role.ADMIN;
-        final Principal known = caller.showsToken() ? ofToken(caller.token()) : ofCertificate(caller.certificate());
-        final Principal member =
-                !caller.showsToken() && (known == null || !known.grant().includes(needed))
-                        ? asMember(caller.certificate())
-                        : null;
-        final Principal principal = member == null ? known : member;
+        // Membership comes first and does not depend on the file, so no line can be removed to any caller's gain.
+        final Principal member = caller.showsToken() ? null : asMember(caller.certificate());
+        final Principal principal = member != null
+                ? member
+                : caller.showsToken() ? ofToken(caller.token()) : ofCertificate(caller.certificate());
         if (principal == null) {
             final String why = whyUnknown(caller);
             addresses.failed(address);
@@ -142,15 +142,11 @@ public final class Access {
         return peer.name() == null ? null : file.ofCertificate(peer.name());
     }
 
-    /**
-     * The caller as a member, or null. A wildcard counts only in a certificate with the same names as this node's: one for a whole domain may
-     * belong to anybody.
-     */
+    /** The caller as a member, or null. */
     private @Nullable Principal asMember(final PeerIdentity peer) {
+        final boolean hasOwnNames = peer.equals(self.get());
         final MemberPrincipal member = new MemberPrincipal(
-                host -> peer.names(host) || (peer.hasWildcardFor(host) && peer.equals(self.get())),
-                ring,
-                loadOfMembers);
+                host -> hasOwnNames ? peer.covers(host) : peer.belongsTo(host), ring, loadOfMembers);
         return member.isMember() ? member : null;
     }
 }

@@ -74,6 +74,19 @@ public record PeerIdentity(@Nullable String name, Set<String> hosts) {
         return new PeerIdentity(uri != null ? uri : dns, hosts);
     }
 
+    /**
+     * Whether this host is the certificate's own name: its principal, or without one any of its addresses. A further name does not count, since a
+     * client's certificate may name the machine that it runs on.
+     */
+    boolean belongsTo(final String host) {
+        return name == null ? names(host) : withoutRoot(name).equalsIgnoreCase(withoutRoot(host));
+    }
+
+    /** Whether a server may show it for this host. */
+    boolean covers(final String host) {
+        return names(host) || hasWildcardFor(host);
+    }
+
     /** Whether the certificate names this host itself. */
     boolean names(final String host) {
         return hosts.contains(host.indexOf(':') < 0 ? withoutRoot(host) : addressOf(host));

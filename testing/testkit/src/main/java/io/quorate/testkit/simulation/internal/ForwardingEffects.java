@@ -1,8 +1,6 @@
 package io.quorate.testkit.simulation.internal;
 
 import io.quorate.quorum.internal.Effects;
-import io.quorate.quorum.internal.atomic.Clocks;
-import org.jspecify.annotations.Nullable;
 
 /** Passes on all effects. A planted bug overrides those that it changes. */
 public abstract class ForwardingEffects implements Effects {
@@ -36,11 +34,6 @@ public abstract class ForwardingEffects implements Effects {
     @Override
     public boolean mayHaveDuplicated(final int replica) {
         return delegate.mayHaveDuplicated(replica);
-    }
-
-    @Override
-    public @Nullable Clocks recentClockOf(final int replica) {
-        return delegate.recentClockOf(replica);
     }
 
     @Override
