@@ -51,6 +51,9 @@ spec:
           args:
             - run
             - --target=quorate-0.quorate:7000,quorate-1.quorate:7000,quorate-2.quorate:7000
+            - --tls-ca=/tls/ca.crt
+            - --tls-cert=/tls/tls.crt
+            - --tls-key=/tls/tls.key
             - --rate=20k
             - --warmup=10s
             - --duration=60s
@@ -72,10 +75,7 @@ spec:
       volumes:
         # The results of the first generator are gone with its pod: use a volume that stays to keep them.
         - {name: runs, emptyDir: {}}
-        # The authority of nodes with TLS: add --tls-ca=/tls/ca.crt.
+        # tls.crt, tls.key and ca.crt of a client.
         - name: tls
-          secret:
-            secretName: quorate-tls
-            optional: true
-            items: [{key: ca.crt, path: ca.crt}]
+          secret: {secretName: app-tls}
         - {name: tmp, emptyDir: {}}

@@ -1,5 +1,8 @@
 # Three nodes that keep their data, for clients inside the cluster: kubectl apply -f nodes.yaml
 #
+# First create the secret quorate-tls, and afterwards run "quorate cluster init --target" once; see docs/containers.md.
+# Do not apply this to nodes that run in plaintext: those with TLS cannot reach them. That page has the steps.
+#
 # To change the number of nodes later without downtime, keep the members in etcd; see docs/containers.md.
 apiVersion: v1
 kind: Service
@@ -72,8 +75,10 @@ spec:
             - --peers=quorate-0.quorate:7000,quorate-1.quorate:7000,quorate-2.quorate:7000
             - --data=/data/store
             - --metrics-listen=0.0.0.0:9464
-            # Whoever reaches the port can read and write. docs/containers.md shows how to use TLS instead.
-            - --insecure-plaintext
+            # Only clients with a certificate from this CA are served.
+            - --tls-cert=/tls/tls.crt
+            - --tls-key=/tls/tls.key
+            - --tls-client-ca=/tls/ca.crt
           ports:
             - {name: grpc, containerPort: 7000}
             - {name: metrics, containerPort: 9464}
@@ -107,9 +112,9 @@ spec:
             - {name: tmp, mountPath: /tmp}
       volumes:
         - {name: tmp, emptyDir: {}}
-        # tls.crt, tls.key and ca.crt, for nodes with TLS.
+        # tls.crt, tls.key and ca.crt.
         - name: tls
-          secret: {secretName: quorate-tls, optional: true}
+          secret: {secretName: quorate-tls}
   volumeClaimTemplates:
     - metadata:
         name: data

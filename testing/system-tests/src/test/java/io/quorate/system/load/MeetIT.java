@@ -91,6 +91,7 @@ class MeetIT {
                     temp,
                     Map.of("JOB_COMPLETION_INDEX", Integer.toString(i)),
                     args.stream()
+                            .filter(arg -> !arg.startsWith("--tls"))
                             .map(arg -> arg.replaceFirst("--target=.*", "--target=" + nodes.target())
                                     .replace("load-0.load:7400", meet)
                                     .replace("/runs/load", out.toString())

@@ -66,6 +66,17 @@ class KubernetesManifestsTest {
     }
 
     @Test
+    void shouldServeOnlyClientsWithACertificateWhenTheManifestIsAppliedAsItIs() throws IOException {
+        final List<String> args = KubernetesManifests.argsOf(KubernetesManifests.read("nodes.yaml", "StatefulSet"));
+
+        assertEquals(
+                List.of("--tls-cert=/tls/tls.crt", "--tls-key=/tls/tls.key", "--tls-client-ca=/tls/ca.crt"),
+                args.stream()
+                        .filter(arg -> arg.matches("--(tls|insecure|allow).*"))
+                        .toList());
+    }
+
+    @Test
     void shouldWaitUntilClientsHaveFoundAPodWhenItReturnsAtANewAddress() throws IOException {
         final Object nodes = KubernetesManifests.read("nodes.yaml", "StatefulSet");
         final Map<?, ?> probe = (Map<?, ?>) Json.at(nodes, "spec/template/spec/containers/0/readinessProbe");
