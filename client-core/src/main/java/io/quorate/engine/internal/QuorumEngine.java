@@ -115,6 +115,7 @@ public final class QuorumEngine implements Engine {
     private final AtomicEngine atomic;
     private final Feeds feeds;
     private final Scans scans;
+    private volatile Runnable endUpkeep = () -> {};
     private final CopyReads copyReads;
     private final KeyWatches watches;
     private final RingManager rings;
@@ -372,6 +373,7 @@ public final class QuorumEngine implements Engine {
     @Override
     public void start(final StartHandler handler) {
         env.start(heartbeat::beat);
+        endUpkeep = new UpkeepClient(this, listener).begin(transport, env);
         rings.start(error -> {
             gate.open();
             handler.onStarted(error);
@@ -692,6 +694,7 @@ public final class QuorumEngine implements Engine {
     }
 
     private void drainAndStop(final long deadlineNs) {
+        endUpkeep.run();
         shards.beginDrain();
         atomic.background().close();
         watches.close();

@@ -24,6 +24,8 @@ import java.util.function.Consumer;
  * that every client and node would write, and that any later write beats. If all members have their votes,
  * it then deletes the records of keys that have no value, and that nobody has written for a minute.
  *
+ * <p>Clients that have the permissions sweep by themselves, one at a time.
+ *
  * <p><b>Threads.</b> Immutable; methods block. Clients may keep working.
  *
  * <p><b>Guarantee.</b> A value has expired when the clocks of a majority of its replicas say so. So one wrong clock

@@ -1,13 +1,16 @@
 package io.quorate.transport.redis;
 
+import io.quorate.engine.internal.Upkeep;
 import io.quorate.engine.internal.scan.NameLister;
 import io.quorate.redis.internal.RedisServer;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.time.Env;
 import io.quorate.transport.DialTimeout;
 import io.quorate.transport.Encryption;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
+import io.quorate.transport.redis.internal.ClientSweeps;
 import io.quorate.transport.redis.internal.RedisNames;
 import io.quorate.transport.redis.internal.RedisRuntime;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +60,15 @@ public final class RedisTransport implements Transport {
     public <T> @Nullable T unwrap(final Class<T> type) {
         final NameLister lister = (members, replication, env, visitor) ->
                 new RedisNames(replication, options, env).scan(members, visitor);
+        if (type == Upkeep.class) {
+            return type.cast((Upkeep) this::beginSweeps);
+        }
         return type == NameLister.class ? type.cast(lister) : null;
+    }
+
+    private Runnable beginSweeps(final Upkeep.Client client, final Env env) {
+        return ClientSweeps.begin(runtime, client, env, members -> new RedisSweep(client.placement(), options, env)
+                .run(members, line -> {}));
     }
 
     /** {@return 6379} */

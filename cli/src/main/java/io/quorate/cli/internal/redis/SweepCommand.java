@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "sweep",
         description = {
-            "Frees the space of atomic keys that are expired, released or deleted. Works on a live cluster: run it regularly, or with --every.",
+            "Frees the space of atomic keys that are expired, released or deleted. Works on a live cluster. Clients do this by themselves, unless their user lacks +scan or +del.",
             "A value has expired when the clocks of a majority of its replicas say so. No client sees it, swept or not."
         },
         footer = {"", "Example:", "  quorate redis sweep --target quorate+redis://a:6379"})

@@ -75,6 +75,11 @@ public final class RedisReplica implements ReplicaConnection {
         return listener;
     }
 
+    boolean hasDyingKeys() {
+        final Session current = session;
+        return current != null && current.hasDyingKeys();
+    }
+
     String address() {
         return node.address();
     }

@@ -96,6 +96,11 @@ public final class RedisRuntime implements AutoCloseable {
         return replicas.stream().map(RedisReplica::address).toList();
     }
 
+    /** Whether a server has lately counted atomic keys that have no value, or one that expires. */
+    boolean hasDyingKeys() {
+        return replicas.stream().anyMatch(RedisReplica::hasDyingKeys);
+    }
+
     ServerClocks clocks() {
         return clocks;
     }

@@ -41,6 +41,8 @@ enum Script {
     FLOOR(3, "record.lua", "above.lua", "ledger.lua", "floor.lua"),
     /** Deletes old records. */
     DELETE(3, "record.lua", "above.lua", "delete.lua"),
+    /** Takes or keeps the turn to sweep. */
+    TURN(2, "turn.lua"),
     /** Records the end of a sweep. */
     SWEPT(1, "ledger.lua", "swept.lua", "marker.lua"),
     /** Records that no earlier release is in use. */

@@ -138,6 +138,10 @@ final class Session {
         return requestEpoch != 0 && requestEpoch < epoch ? Admission.STALE_EPOCH : Admission.VALID;
     }
 
+    boolean hasDyingKeys() {
+        return witness.marker().ledger().pending() > 0;
+    }
+
     /** What operators should know of the server now, given what was known of its settings; or null. */
     @Nullable
     String warning(final @Nullable String ofSettings) {

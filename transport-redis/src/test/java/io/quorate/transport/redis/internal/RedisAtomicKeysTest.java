@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.AtomicKeys;
 import io.quorate.QuorateClient;
 import io.quorate.error.UnsupportedException;
+import io.quorate.metrics.ClientListener;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.internal.AtomicNames;
 import io.quorate.testkit.TestRequest;
@@ -36,6 +37,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +55,8 @@ class RedisAtomicKeysTest {
     private static final int D = 3;
     private static final int E = 4;
     private static final byte[] KEY = {'k'};
+    private static final String COUNT_LARGE = "local n = 0 for _, key in ipairs(redis.call('KEYS', 'q:*')) do"
+            + " if redis.call('STRLEN', key) > 1000 then n = n + 1 end end return n";
 
     private final RedisTransport transport = RedisTransport.create(USUAL);
     private final long nowMs = System.currentTimeMillis();
@@ -486,9 +490,63 @@ class RedisAtomicKeysTest {
     }
 
     @Test
-    void shouldWarnARunningClientWhenASweepIsDue() throws Exception {
+    void shouldFreeExpiredValuesByOneClientWhenNobodyRunsASweep() throws Exception {
         found(3);
-        try (QuorateClient client = cluster.client(USUAL).connect()) {
+        try (QuorateClient first = cluster.client(USUAL).connect();
+                QuorateClient second = cluster.client(USUAL).connect()) {
+            first.atomic().put("lasting", "stays");
+            first.atomic().set("brief", "x".repeat(100_000), Duration.ofMillis(1));
+            second.atomic().set("long", "stays", Duration.ofHours(1));
+
+            for (final int server : List.of(A, B, C)) {
+                Poll.until("the value is freed", () -> "0".equals(cluster.run(server, "EVAL", COUNT_LARGE, "0")));
+            }
+
+            assertEquals(
+                    1,
+                    IntStream.of(A, B, C)
+                            .filter(server -> "1".equals(cluster.run(server, "EXISTS", "quorate.sweep")))
+                            .count());
+            assertEquals("stays", first.atomic().get("lasting").text());
+            assertEquals("stays", first.atomic().get("long").text());
+        }
+    }
+
+    @Test
+    void shouldGiveTheTurnToOneClientAndToNoneWhenAnOperatorHoldsIt() throws Exception {
+        found(3);
+        final long hourNs = Duration.ofHours(1).toNanos();
+        final SweepTurn first = new SweepTurn(warning -> {});
+        try (Operator operator = new Operator(USUAL)) {
+            assertTrue(first.hold(operator, cluster.nodes(A, B, C), hourNs));
+            assertFalse(new SweepTurn(warning -> {}).hold(operator, cluster.nodes(C, B, A), hourNs));
+            assertTrue(first.hold(operator, cluster.nodes(A, B, C), hourNs));
+
+            IntStream.of(A, B, C)
+                    .forEach(server -> cluster.run(server, "SET", "quorate.sweep", "backup", "EX", "3600"));
+            assertFalse(first.hold(operator, cluster.nodes(A, B, C), hourNs));
+        }
+    }
+
+    @Test
+    void shouldWarnARunningClientWhenItMayNotSweepAndWhenASweepIsDue() throws Exception {
+        found(3);
+        for (int server = A; server <= C; server++) {
+            cluster.run(
+                    server,
+                    "ACL SETUSER app on >secret -@all +get +set +mget +getrange +evalsha +eval +info +time +config|get ~q:* ~quorate.*"
+                            .split(" ", -1));
+        }
+        final List<String> warnings = new CopyOnWriteArrayList<>();
+        final ClientListener listener = new ClientListener() {
+            @Override
+            public void onConfigurationWarning(final String warning) {
+                warnings.add(warning);
+            }
+        };
+        try (QuorateClient client = cluster.client(USUAL.withLogin("app", "secret"))
+                .listener(listener)
+                .connect()) {
             final Link link = link(A);
             link.ask(prepare(KEY, ballot(1)));
             link.ask(accept(KEY, ballot(1), AtomicStates.NEVER));
@@ -500,6 +558,7 @@ class RedisAtomicKeysTest {
             link.listener.await(last, Link.PATIENCE_NS);
             Poll.until("a warning", () -> String.valueOf(client.ringHealth().warning())
                     .contains("quorate redis sweep"));
+            Poll.until("a word on permissions", () -> warnings.toString().contains("grant +scan +del,"));
 
             sweep();
 
