@@ -186,8 +186,9 @@ public final class ExportCommand extends ListingCommand {
                 });
         if (atomicCount > 0) {
             pace.say(
-                    "an import with --overwrite takes atomic keys only with " + Importer.REWIND
-                            + ": with that, a counter hands out its numbers a second time, and a deleted session or token returns."
+                    "an import creates the atomic keys that are absent, so a deleted session or token returns. With --overwrite it takes"
+                            + " them only with " + Importer.REWIND
+                            + ", and then a counter hands out its numbers a second time."
                             + " To leave them out, pass the file through jq -c 'select((.key or .keyBase64) and (.atomic | not))'");
         }
     }

@@ -190,7 +190,10 @@ final class Importer {
     String result() {
         return "wrote " + Numbers.counted(counts.getOrDefault(Effect.WRITTEN, 0L), "key")
                 + part(Effect.EQUAL, "had that value already")
-                + part(Effect.DIFFERENT, "kept another value, which --overwrite would replace even if it is newer")
+                + part(
+                        Effect.DIFFERENT,
+                        "kept another value, which --overwrite would replace even if it is newer (an atomic key only with "
+                                + REWIND + ")")
                 + part(Effect.HIDDEN, "kept a newer version")
                 + part(Effect.FROM_THE_FUTURE, "kept a version from the future") + part(Effect.EXPIRED, "had expired")
                 + part(Effect.LEFT_OUT, "needed " + REWIND);

@@ -133,7 +133,17 @@ record MemberView(
         return hasClockProblem()
                 || !stalled().isEmpty()
                 || !upgradeAdvice().isEmpty()
-                || !comparing().isEmpty();
+                || !comparing().isEmpty()
+                || !untold().isEmpty();
+    }
+
+    /** The members that serve, but whose report has not arrived. Any of them may be stalled, or still compare. */
+    List<String> untold() {
+        return nodes.stream()
+                .filter(node -> NodeStatuses.isUsable(node) && !node.olderServer())
+                .map(NodeStatus::name)
+                .filter(name -> NodeReport.UNKNOWN.equals(reports.get(name)))
+                .toList();
     }
 
     /** By name, for the members that are too old. */

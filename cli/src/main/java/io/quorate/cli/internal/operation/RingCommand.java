@@ -159,6 +159,9 @@ public final class RingCommand implements Callable<Integer> {
         if (!haveAllVotes) {
             return "not all members are up and have a vote, or the ring has a problem";
         }
+        if (!members.untold().isEmpty()) {
+            return String.join(", ", members.untold()) + " has not told its condition, for which it is asked over gRPC";
+        }
         if (!members.stalled().isEmpty()) {
             return "a member is stalled: " + String.join(", ", members.stalled());
         }

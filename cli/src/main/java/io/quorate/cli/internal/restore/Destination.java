@@ -15,10 +15,12 @@ import io.quorate.version.internal.HybridLogicalClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -35,6 +37,7 @@ final class Destination implements AutoCloseable {
 
     private static final int MAX_CONCURRENT_CALLS = 32;
     private static final long INIT_PAUSE_MS = 100;
+    private static final String COMPLETE = "-complete";
 
     private final RestoreCounts counts = new RestoreCounts();
     private final RingState state;
@@ -44,6 +47,12 @@ final class Destination implements AutoCloseable {
     private boolean wasUnused = true;
     private boolean awaitsInit = true;
     private boolean isRestoring;
+
+    /** Whether another run had marked a member when this one began. That run may still be writing. */
+    private boolean wasMarked;
+
+    /** What the members' marks say of earlier runs: whose records they have written, and whether all of them. */
+    private final Set<String> labels = new HashSet<>();
 
     /** The members that have been written to, and do not refuse clients. */
     private int usedCount;
@@ -93,6 +102,8 @@ final class Destination implements AutoCloseable {
             final boolean isMarked = calls.isRestoring();
             wasUnused &= isUnused;
             isRestoring |= isMarked;
+            wasMarked |= isMarked;
+            labels.add(calls.restoreLabel());
             usedCount += isUnused || isMarked ? 0 : 1;
         } catch (final IOException e) {
             throw unfit(name, e);
@@ -115,11 +126,23 @@ final class Destination implements AutoCloseable {
         return isRestoring ? usedCount > ring.replicaCount() / 2 : !wasUnused;
     }
 
+    /** Whether an unfinished restore has written the records of other sources. Those may include keys that these have deleted. */
+    boolean hasRecordsOfOtherThan(final String sources) {
+        return !wasUnused && labels.stream().anyMatch(label -> !label.isEmpty() && !label.startsWith(sources));
+    }
+
+    /** Whether an earlier run has written all records of these sources, so that only some marks are left of it. */
+    boolean hasAllRecordsOf(final String sources) {
+        return labels.contains(sources + COMPLETE);
+    }
+
     /** Whether a client has slipped in before {@link #refuseClientsIfNew} took effect. If so, the members serve clients again. */
     boolean yieldToEarlyClient() throws IOException {
         for (final Member member : members) {
             if (wasUnused && !member.calls.isUnused()) {
-                serveClients();
+                if (!wasMarked) {
+                    serveClients();
+                }
                 return true;
             }
         }
@@ -151,30 +174,42 @@ final class Destination implements AutoCloseable {
      *
      * @return whether they refuse them
      */
-    boolean refuseClientsIfNew() throws IOException {
+    boolean refuseClientsIfNew(final String sources) throws IOException {
         if (wasUnused || isRestoring) {
-            setRestoring(true);
+            setRestoring(true, sources);
         }
         return isRestoring;
     }
 
     /** After a restore that has written nothing. What an earlier one has left incomplete stays hidden. */
     void serveClientsIfEmpty() throws IOException {
-        if (wasUnused) {
+        boolean isEmpty = wasUnused;
+        for (final Member member : members) {
+            isEmpty = isEmpty && member.calls.isUnused();
+        }
+        if (isEmpty) {
             serveClients();
         }
     }
 
+    /** Notes on all members that every record is written, before any serves clients. So a run that is stopped in between can be finished. */
+    void finish(final String sources) throws IOException {
+        if (isRestoring) {
+            setRestoring(true, sources + COMPLETE);
+        }
+        serveClients();
+    }
+
     void serveClients() throws IOException {
         if (isRestoring) {
-            setRestoring(false);
+            setRestoring(false, "");
         }
     }
 
-    private void setRestoring(final boolean value) throws IOException {
+    private void setRestoring(final boolean value, final String label) throws IOException {
         for (final Member member : members) {
             try {
-                member.calls.setRestoring(value);
+                member.calls.setRestoring(value, label);
             } catch (final IOException e) {
                 throw new IOException(member.name + " cannot note the state of the restore: " + e.getMessage(), e);
             }

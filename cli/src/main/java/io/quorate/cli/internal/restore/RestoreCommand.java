@@ -17,11 +17,13 @@ import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -217,7 +219,15 @@ public final class RestoreCommand implements Callable<Integer> {
         final ProgressPrinter progress = new ProgressPrinter(this::sayOnStderr);
         final Preflight preflight =
                 new Preflight(from.rules().acceptsLoss(), from.rules().doubtful(), isDryRun, this::say, progress);
-        if (destination != null && !acceptsMixedData && destination.mayHaveServedClients()) {
+        final String label = labelOf(sources);
+        if (destination != null && !isDryRun && destination.hasAllRecordsOf(label)) {
+            destination.serveClients();
+            say("an earlier run has restored all keys, and all members serve clients now");
+            return ExitCode.OK;
+        }
+        if (destination != null
+                && !acceptsMixedData
+                && (destination.mayHaveServedClients() || destination.hasRecordsOfOtherThan(label))) {
             throw usedCluster();
         }
         if (isDryRun || destination == null) {
@@ -226,7 +236,7 @@ public final class RestoreCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         // Before the checks, which read all backups.
-        if (destination.refuseClientsIfNew()) {
+        if (destination.refuseClientsIfNew(label)) {
             say("the new cluster refuses clients while it is being restored");
         }
         requireNoEarlyClient(destination);
@@ -252,12 +262,24 @@ public final class RestoreCommand implements Callable<Integer> {
                 throw new CommandFailure(ExitCode.FAILED, "backups were damaged during the restore, so " + gaps);
             }
         }
-        destination.serveClients();
+        destination.finish(label);
         say("restored " + Numbers.counted(destination.counts().restored(), "key") + " into "
                 + Numbers.counted(destination.descriptions().size(), "node")
                 + (earlierCount == 0 ? "" : ", after the " + earlierCount + " of an earlier run")
                 + destination.counts().remarks());
         return ExitCode.OK;
+    }
+
+    /** The same for the same backups in any order. A running cluster has only its present, whichever of its members answer. */
+    private String labelOf(final List<Source> sources) {
+        final List<String> copies = sources.stream()
+                .flatMap(source -> source.copies().stream().map(copy -> String.valueOf(copy.identity())))
+                .sorted()
+                .toList();
+        return from.folders().isEmpty()
+                ? "running"
+                : UUID.nameUUIDFromBytes(copies.toString().getBytes(StandardCharsets.UTF_8))
+                        .toString();
     }
 
     private void requireNoEarlyClient(final Destination destination) throws IOException {

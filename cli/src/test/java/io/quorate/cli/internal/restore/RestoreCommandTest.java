@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -442,6 +443,35 @@ class RestoreCommandTest {
 
             run(line -> {}, three, backup(config(members("m", 1), 0), RECORDS))
                     .expect(ExitCode.USAGE, "has been written to");
+        }
+    }
+
+    @Test
+    void shouldRefuseWhenAnInterruptedRestoreHasWrittenOtherBackups() throws Exception {
+        try (MemoryCluster three = new MemoryCluster(3)) {
+            three.fill(RECORDS.subList(0, 10));
+            IntStream.range(0, 3).forEach(number -> new RecordImport(three.node(number)).setRestoring(true, "monday"));
+
+            run(line -> {}, three, backup(config(members("m", 1), 0), RECORDS))
+                    .expect(ExitCode.USAGE, "by an earlier restore");
+        }
+    }
+
+    @Test
+    void shouldOnlyLiftTheLastMarkWhenARestoreWasStoppedAtItsVeryEnd() throws Exception {
+        try (MemoryCluster three = new MemoryCluster(3)) {
+            final var backup = backup(config(members("m", 1), 0), RECORDS);
+            final RecordImport last = new RecordImport(three.node(2));
+            // The warning about this file comes while the members are marked.
+            Files.writeString(checkpoint(), "some other file");
+            final AtomicReference<String> label = new AtomicReference<>("");
+            run(line -> label.compareAndSet("", last.restoreLabel()), three, backup)
+                    .expect(ExitCode.OK, "into 3 nodes");
+            last.setRestoring(true, label.get() + "-complete");
+
+            run(line -> {}, three, backup).expect(ExitCode.OK, "an earlier run has restored all keys");
+
+            assertFalse(last.isRestoring());
         }
     }
 

@@ -175,7 +175,17 @@ public final class RecordImport {
      * @since 0.10.0
      */
     public void setRestoring(final boolean value) {
-        parts.restoreMark().set(value);
+        setRestoring(value, "");
+    }
+
+    /** The same, with a word by which the restore knows its own work when it is repeated. */
+    public void setRestoring(final boolean value, final String label) {
+        parts.restoreMark().set(value, label);
+    }
+
+    /** {@return that word; empty if there is none} */
+    public String restoreLabel() {
+        return parts.restoreMark().label();
     }
 
     /**

@@ -105,6 +105,10 @@ public final class LocalStore {
         return repairClock;
     }
 
+    public boolean isFull() {
+        return SpaceFigures.of(engine, null).isFull();
+    }
+
     public boolean isNearlyFull() {
         return SpaceFigures.of(engine, null).isNearlyFull();
     }

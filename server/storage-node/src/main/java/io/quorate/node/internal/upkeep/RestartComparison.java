@@ -97,10 +97,10 @@ final class RestartComparison {
 
     private void onEnd(final RepairRound ended) {
         round = null;
-        roundCount++;
+        // A peer from which it has pulled records is up, even if the comparison has broken off.
+        roundCount += ended.byteCount() > 0 && !ended.hasStoreRefused() ? 0 : 1;
         missedCount += ended.tally().missedCount();
-        // A full store cannot catch up however long operators wait, and they learn of it by its space.
-        final List<String> left = ended.hasStoreRefused() && store.isNearlyFull() ? List.of() : ended.uncompared();
+        final List<String> left = ended.uncompared();
         if (left.isEmpty()) {
             finish(ended);
             return;
@@ -131,6 +131,8 @@ final class RestartComparison {
     }
 
     private void publish(final List<String> members) {
-        store.repairClock().setBacklog(new Backlog(members, !members.isEmpty() && roundCount < ROUNDS_UNTIL_READY));
+        // A full store cannot catch up however long operators wait, and they learn of it by its space.
+        final List<String> shown = roundCount > 0 && store.isFull() ? List.of() : members;
+        store.repairClock().setBacklog(new Backlog(shown, !shown.isEmpty() && roundCount < ROUNDS_UNTIL_READY));
     }
 }

@@ -265,18 +265,26 @@ public final class RestoreCalls implements AutoCloseable {
      * Makes the node refuse clients, or serve them again, and returns when that is durable.
      *
      * @param value true while a restore fills a cluster that was empty
+     * @param label what {@link #restoreLabel} tells meanwhile
      * @throws IOException if the node has not taken it
      * @since 0.10.0
      */
-    public void setRestoring(final boolean value) throws IOException {
-        final SetRestoringRequest request =
-                SetRestoringRequest.newBuilder().setIsRestoring(value).build();
+    public void setRestoring(final boolean value, final String label) throws IOException {
+        final SetRestoringRequest request = SetRestoringRequest.newBuilder()
+                .setIsRestoring(value)
+                .setLabel(label)
+                .build();
         sameStore(call(
                         "it is of a release that serves clients during a restore: upgrade it",
                         deadline -> RestoreGrpc.newBlockingStub(channel.get())
                                 .withDeadline(deadline)
                                 .setRestoring(request))
                 .getNode());
+    }
+
+    /** Empty if the node has none, or keeps none. */
+    public String restoreLabel() throws IOException {
+        return askDescription().getRestoreLabel();
     }
 
     private DescribeResponse askDescription() throws IOException {

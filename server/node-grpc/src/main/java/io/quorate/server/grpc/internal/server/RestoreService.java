@@ -61,6 +61,7 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
                 .setHasNoOpenClockReset(!records.hasOpenClockReset())
                 .setIsEmpty(node.entryCount() == 0)
                 .setIsRestoring(records.isRestoring())
+                .setRestoreLabel(records.restoreLabel())
                 .setAwaitsInit(Nodes.partsOf(node).awaitsInit())
                 .setMaxKeyBytes(config.maxKeyBytes())
                 .setMaxValueBytes(config.maxValueBytes())
@@ -98,7 +99,7 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
     @Override
     public void setRestoring(final SetRestoringRequest request, final StreamObserver<ImportResponse> observer) {
         try {
-            records.setRestoring(request.getIsRestoring());
+            records.setRestoring(request.getIsRestoring(), request.getLabel());
         } catch (final UncheckedIOException e) {
             answer(
                     observer,
