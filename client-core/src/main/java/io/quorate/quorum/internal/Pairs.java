@@ -56,7 +56,7 @@ final class Pairs {
 
     boolean isShortSet;
 
-    /** Whether a majority has answered without a win, so that the others have until {@link #waitUntilNs}. */
+    /** Whether a majority has answered, and the others have until {@link #waitUntilNs}. */
     boolean isWaiting;
 
     long waitUntilNs;
@@ -290,9 +290,9 @@ final class Pairs {
                 (byte) (isQueued() ? queues.marks() : 0));
     }
 
-    /** See {@link ReplicaClocks#consult}. Nothing is built on a set without a prepare, so it needs no clocks. */
-    int consultClocks(final int replicaCount, final long nowNs, final Effects out) {
-        return isShortSet ? 0 : clocks.consult(replicaCount, nowNs - askedNs, out);
+    /** Whether a further replica's clock could keep a TTL from ending late. Nothing is built on a set without a prepare. */
+    boolean wantsFurtherClock(final long nowNs) {
+        return !isShortSet && clocks.disagree(nowNs - askedNs);
     }
 
     private static Version versionOf(final Held state) {

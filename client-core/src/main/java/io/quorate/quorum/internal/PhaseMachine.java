@@ -28,7 +28,7 @@ public final class PhaseMachine implements QuorumMachine {
 
     private static final long LONGEST_WAIT_FOR_ALL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** Only a client that has not heard a replica lately waits for its clock, so this may include the time to connect. */
+    /** Without the third clock, a TTL may end hours late. */
     private static final long LONGEST_WAIT_FOR_CLOCK_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private PhaseMachine() {}
@@ -72,7 +72,8 @@ public final class PhaseMachine implements QuorumMachine {
      * @return the answer of its majority
      */
     public static PhaseResult.Answered resultOf(final OperationState op) {
-        return pairsOf(op).result(op.found, op.confirmCount, op.nowNs());
+        // While members change, the replicas are those of both rings, of which two may share a machine.
+        return pairsOf(op).result(op.found, Math.max(op.confirmCount, op.n / 2 + 1), op.nowNs());
     }
 
     @Override
@@ -171,12 +172,11 @@ public final class PhaseMachine implements QuorumMachine {
         final int confirmations = pairs.confirmations(op.found.candidate);
         pairs.isGranted = quorums.areMet(grants, op.required);
         pairs.isFoundChosen = quorums.areMet(confirmations, op.required);
-        final int unknownClocks = pairs.consultClocks(op.n, op.nowNs(), out);
         if (pairs.isGranted && pairs.showsKeptBase() && awaitsAll(op, out)) {
             return;
         }
         if (pairs.isGranted || pairs.isFoundChosen) {
-            if (unknownClocks == 0 || !awaits(op, unknownClocks & round.openMask(), LONGEST_WAIT_FOR_CLOCK_NS, out)) {
+            if (!awaitsClock(op, out)) {
                 op.decide(Decision.OK, out);
             }
             return;
@@ -188,7 +188,7 @@ public final class PhaseMachine implements QuorumMachine {
         if (quorums.areMet(answered, op.required)) {
             final boolean mayWin =
                     quorums.areMet(grants | open, op.required) || quorums.areMet(confirmations | open, op.required);
-            if (!mayWin || !isWorthWaiting(op, out)) {
+            if (!mayWin || !(awaitsClock(op, out) || isWorthWaiting(op, out))) {
                 op.decide(Decision.OK, out);
             }
         } else if (pairs.hasFallback
@@ -240,7 +240,13 @@ public final class PhaseMachine implements QuorumMachine {
         return awaits(op, roundOf(op).firstAttemptMask(), LONGEST_WAIT_FOR_ALL_NS, out);
     }
 
-    /** Whether a phase that has won still waits for the healthy ones of some replicas. */
+    /** If the clocks that have answered disagree, the phase waits for the other healthy replicas. */
+    private static boolean awaitsClock(final OperationState op, final Effects out) {
+        return pairsOf(op).wantsFurtherClock(op.nowNs())
+                && awaits(op, roundOf(op).firstAttemptMask(), LONGEST_WAIT_FOR_CLOCK_NS, out);
+    }
+
+    /** Whether a phase that could end still waits for the healthy ones of some replicas. */
     private static boolean awaits(final OperationState op, final int replicas, final long atMostNs, final Effects out) {
         if (op.sender.healthyAmong(replicas) == 0) {
             return false;

@@ -1,33 +1,28 @@
 package io.quorate.quorum.internal;
 
 import io.quorate.quorum.internal.atomic.Clocks;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wall clocks of an atomic key's replicas in one phase. Of two that disagree, either may be wrong, so a TTL would begin by the later one and end
- * by the earlier one. What the other replicas have said lately settles that without a wait.
+ * The wall clocks of an atomic key's replicas in one phase. Only its replies count: an earlier reading would run on by the client's clock, which
+ * may be the wrong one.
  *
  * <p><b>Threads.</b> Not thread-safe; belongs to one {@link Pairs}. <b>Allocation.</b> Only the result.
  */
 final class ReplicaClocks {
 
-    /** A smaller difference makes a TTL too little longer to be worth a further clock. */
-    private static final long TOLERANCE_MS = 20;
+    /** A smaller difference makes a TTL too little longer to be worth a wait. */
+    private static final long TOLERANCE_MS = 250;
 
     private final long[] readingsMs = new long[OperationLimits.MAX_REPLICAS];
-    private final @Nullable Clocks[] recalled = new Clocks[OperationLimits.MAX_REPLICAS];
-    private final long[] lowsMs = new long[OperationLimits.MAX_REPLICAS];
-    private final long[] highsMs = new long[OperationLimits.MAX_REPLICAS];
+    private final long[] sortedMs = new long[OperationLimits.MAX_REPLICAS];
     private int heardMask;
-    private int recalledMask;
     private long slowestMs;
     private long fastestMs;
 
     void clear() {
         heardMask = 0;
-        recalledMask = 0;
     }
 
     /** Takes the clock in a reply; 0 if the replica tells none. */
@@ -45,22 +40,9 @@ final class ReplicaClocks {
         return heardMask == 0 ? 0 : slowestMs;
     }
 
-    /**
-     * Recalls the clocks of the replicas that have not answered, if those that have disagree by more than the phase's time explains.
-     *
-     * @return bit mask of the replicas whose clocks are needed, and not known
-     */
-    int consult(final int replicaCount, final long elapsedNs, final Effects out) {
-        if (heardMask == 0 || fastestMs - slowestMs <= TimeUnit.NANOSECONDS.toMillis(elapsedNs) + TOLERANCE_MS) {
-            return 0;
-        }
-        final int silent = ((1 << replicaCount) - 1) & ~heardMask;
-        for (int rest = silent & ~recalledMask; rest != 0; rest &= rest - 1) {
-            final int replica = Integer.numberOfTrailingZeros(rest);
-            recalled[replica] = out.recentClockOf(replica);
-            recalledMask |= recalled[replica] == null ? 0 : 1 << replica;
-        }
-        return silent & ~recalledMask;
+    /** Whether they differ by more than the phase's time explains. Either may then be wrong, so a TTL would begin by the later, and end by the earlier. */
+    boolean disagree(final long elapsedNs) {
+        return heardMask != 0 && fastestMs - slowestMs > TimeUnit.NANOSECONDS.toMillis(elapsedNs) + TOLERANCE_MS;
     }
 
     /**
@@ -80,18 +62,11 @@ final class ReplicaClocks {
         }
         final long fromNs = held == null ? askedNs : nowNs - held.uncertainNs(heardMask, nowNs);
         int count = 0;
-        for (int rest = heardMask | recalledMask; rest != 0; rest &= rest - 1, count++) {
+        for (int rest = heardMask; rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
-            if ((heardMask & 1 << replica) != 0) {
-                lowsMs[count] = readingsMs[replica] + (held == null ? 0 : held.msSinceAnswer(replica, nowNs));
-                highsMs[count] = lowsMs[count];
-            } else {
-                final Clocks recent = Objects.requireNonNull(recalled[replica]);
-                lowsMs[count] = recent.earliestMs(nowNs);
-                highsMs[count] = recent.latestMs(fromNs);
-            }
+            sortedMs[count++] = readingsMs[replica] + (held == null ? 0 : held.msSinceAnswer(replica, nowNs));
         }
         return new Clocks(
-                Clocks.lowOf(lowsMs, count, majority), Clocks.highOf(highsMs, count, majority), fromNs, nowNs);
+                Clocks.lowOf(sortedMs, count, majority), Clocks.highOf(sortedMs, count, majority), fromNs, nowNs);
     }
 }

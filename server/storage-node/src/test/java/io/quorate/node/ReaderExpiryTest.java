@@ -13,6 +13,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import io.quorate.version.internal.HybridLogicalClock;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,15 +25,20 @@ final class ReaderExpiryTest {
     /** The clocks are relative to the expiry. */
     @ParameterizedTest
     @CsvSource({
-        "true, 5, 5, true",
-        "true, 5, -5, false",
-        "true, 3600000, -5, false",
-        "true, -5, 3600000, false",
-        "true, 5, , false",
-        "false, 5, 5, false"
+        "true, 5, 5, 0, true",
+        "true, 5, 5, 60, false",
+        "true, 5, -5, 0, false",
+        "true, 3600000, -5, 0, false",
+        "true, -5, 3600000, 0, false",
+        "true, 5, , 0, false",
+        "false, 5, 5, 0, false"
     })
     void shouldWriteTheTombstoneOnlyWhenItsClockAndAnotherHavePassedTheExpiry(
-            final boolean isReadOnly, final long ownMs, final Long peerMs, final boolean expires) {
+            final boolean isReadOnly,
+            final long ownMs,
+            final Long peerMs,
+            final long readingAgeS,
+            final boolean expires) {
         final TestEnv env = new TestEnv(1);
         final List<NodeDescriptor> members =
                 Stream.of("a:1", "b:1", "c:1").map(NodeDescriptor::of).toList();
@@ -49,6 +55,7 @@ final class ReaderExpiryTest {
             if (peerMs != null) {
                 Nodes.partsOf(node).store().clocks().heard("b:1", EXPIRY_MS + peerMs, env.nowNs());
             }
+            env.setNowNs(env.nowNs() + TimeUnit.SECONDS.toNanos(readingAgeS));
 
             final NodeReply reply = caller.ask(new NodeRequest()
                     .begin(ReplicaRequest.READ_PAIR)

@@ -133,6 +133,12 @@ public final class Reader implements KeyMachine {
     }
 
     private void help(final Proposal open, final PhaseResult.Answered read, final KeyEffects out) {
+        if (open.refusedRound != null && read.state() == null && !read.showsOpenRound()) {
+            // Some node has written the expiry, and the others do so by their own clocks.
+            isPaused = true;
+            pausedUntilNs = out.nowNs() + open.timeoutNs / LEAST_READS;
+            return;
+        }
         get = null;
         open.outbidTimestamp = read.outbidTimestamp();
         if (open.refusedRound == null) {

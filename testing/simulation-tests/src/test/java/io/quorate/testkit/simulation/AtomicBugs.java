@@ -60,13 +60,9 @@ final class AtomicBugs {
                     script(WrongMachineTest.class, "shouldNeverGiveALeaseTwoHoldersWhenOneMachineHasAWrongClock"),
                     in("Clocks", "readingsMs[Math.max(0, count - majority)]", "readingsMs[count - 1]")),
             bug(
-                    "THIRD_CLOCK_NOT_RECALLED",
-                    script(WrongMachineTest.class, "shouldEndATtlOnTimeWhenTheThirdNodeHasBeenHeardLately"),
-                    in("ReplicaClocks", "out.recentClockOf(replica)", "null")),
-            bug(
                     "THIRD_CLOCK_NOT_AWAITED",
-                    script(WrongMachineTest.class, "shouldWaitForTheThirdClockWhenTwoDisagreeAndItIsUnknown"),
-                    in("PhaseMachine", "unknownClocks == 0 ||", "true ||")),
+                    script(WrongMachineTest.class, "shouldEndATtlOnTimeWhenAThirdClockDecidesBetweenTwo"),
+                    in("Pairs", "!isShortSet && clocks.disagree(", "false && clocks.disagree(")),
 
             // Gets.
             bug("GET_UNCONFIRMED", seed("atomic", 3), in("Reader", "if (read.isWon())", "if (true)")),

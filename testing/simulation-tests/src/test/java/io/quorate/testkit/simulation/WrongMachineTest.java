@@ -104,33 +104,22 @@ final class WrongMachineTest {
     }
 
     @Test
-    void shouldEndATtlOnTimeWhenTheThirdNodeHasBeenHeardLately() {
+    void shouldEndATtlOnTimeWhenAThirdClockDecidesBetweenTwo() {
         for (final long offsetS : OFFSETS_S) {
             for (final Change write : List.of(Changes.put(VALUE, Ttl.of(TTL_MS)), Changes.set(VALUE, Ttl.of(TTL_MS)))) {
                 final Crowd crowd = withWrongNode(offsetS);
-                // The clocks of all nodes are heard anew.
-                crowd.await(crowd.call(0, Changes.GET, SECOND_NS));
-                crowd.run(SECOND_NS);
-                cutThirdNode(crowd);
+                crowd.await(crowd.call(0, write, SECOND_NS));
 
-                assertEndsOnTime(crowd, write, offsetS);
+                crowd.run(TTL_NS - SECOND_NS / 2);
+                assertTrue(isFound(crowd, 0), "early with the offset " + offsetS);
+                crowd.run(SECOND_NS);
+                assertFalse(isFound(crowd, 0), "late with the offset " + offsetS);
             }
         }
     }
 
     @Test
-    void shouldWaitForTheThirdClockWhenTwoDisagreeAndItIsUnknown() {
-        for (final long offsetS : OFFSETS_S) {
-            final Crowd crowd = withWrongNode(offsetS);
-            // After a step of its own clock, a client knows none.
-            crowd.cluster.clientClocks().get(0).jump(SECOND_NS);
-
-            assertEndsOnTime(crowd, Changes.put(VALUE, Ttl.of(TTL_MS)), offsetS);
-        }
-    }
-
-    @Test
-    void shouldEndATtlLateRatherThanEarlyWhenOnlyTheWrongNodeAndOneOtherAreKnown() {
+    void shouldEndATtlLateRatherThanEarlyWhenOnlyTheWrongNodeAndOneOtherAnswer() {
         for (final long offsetS : List.of(-60L, -8L, 8L)) {
             final Crowd crowd = withWrongNode(offsetS);
             crowd.cluster.clientClocks().get(0).jump(offsetS * SECOND_NS);
@@ -154,16 +143,6 @@ final class WrongMachineTest {
 
     private static void cutThirdNode(final Crowd crowd) {
         crowd.cluster.network().route(0, 2).cut(true, true, 1);
-    }
-
-    private static void assertEndsOnTime(final Crowd crowd, final Change write, final long offsetS) {
-        // A node that is far behind refuses every write, so only reads can do without the third one.
-        final int writer = offsetS < -10 ? 1 : 0;
-        crowd.await(crowd.call(writer, write, SECOND_NS));
-        crowd.run(TTL_NS - SECOND_NS / 2);
-        assertTrue(isFound(crowd, 0), "early with the offset " + offsetS);
-        crowd.run(SECOND_NS);
-        assertFalse(isFound(crowd, writer), "late with the offset " + offsetS);
     }
 
     private static boolean isFound(final Crowd crowd, final int client) {

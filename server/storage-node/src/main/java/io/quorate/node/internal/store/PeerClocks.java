@@ -31,6 +31,9 @@ public final class PeerClocks {
 
     private static final long ASK_GAP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** A reading runs on by this machine's clock, so an old one would give that a second vote. Nodes ask each other several times as often. */
+    private static final long OLDEST_READING_NS = TimeUnit.SECONDS.toNanos(30);
+
     private final Env env;
     private final long maxAheadMs;
     private final long startNs;
@@ -38,8 +41,10 @@ public final class PeerClocks {
     /** By member: its wall clock minus this node's monotonic one, at most. */
     private final Map<String, Long> leadsMs = new TreeMap<>();
 
-    /** The same, at least. */
-    private final Map<String, Long> leastLeadsMs = new TreeMap<>();
+    /** By member. */
+    private final Map<String, Reading> readings = new TreeMap<>();
+
+    private record Reading(long wallMs, long heardNs) {}
 
     private int peerCount;
     private long highestLeadMs;
@@ -64,8 +69,7 @@ public final class PeerClocks {
     /** Takes the clock in an answer; 0 if its release tells none. */
     public synchronized void heard(final String member, final long wallMs, final long askedNs) {
         leadsMs.put(member, wallMs - TimeUnit.NANOSECONDS.toMillis(askedNs - startNs));
-        // Both readings of the monotonic clock are rounded down.
-        leastLeadsMs.put(member, wallMs - monotonicMs() - 1);
+        readings.put(member, new Reading(wallMs, env.nowNs()));
         update();
     }
 
@@ -73,7 +77,7 @@ public final class PeerClocks {
     public synchronized void setPeers(final Collection<String> members) {
         peerCount = members.size();
         leadsMs.keySet().retainAll(members);
-        leastLeadsMs.keySet().retainAll(members);
+        readings.keySet().retainAll(members);
         update();
     }
 
@@ -115,10 +119,12 @@ public final class PeerClocks {
         return isDue;
     }
 
-    /** A time that another member's clock has surely reached; 0 if it has never answered. */
+    /** A time that another member's clock has surely reached; 0 if it has not answered lately. */
     public synchronized long earliestMs(final String member) {
-        final Long leadMs = leastLeadsMs.get(member);
-        return leadMs == null ? 0 : leadMs + monotonicMs();
+        final Reading last = readings.get(member);
+        return last == null || env.nowNs() - last.heardNs > OLDEST_READING_NS
+                ? 0
+                : last.wallMs + TimeUnit.NANOSECONDS.toMillis(env.nowNs() - last.heardNs);
     }
 
     /** How far the own clock is ahead of the median of all members; negative if it is behind. */
