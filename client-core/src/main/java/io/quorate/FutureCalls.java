@@ -11,6 +11,7 @@ import io.quorate.call.internal.Values;
 import io.quorate.engine.internal.operation.NewVersions;
 import io.quorate.error.ClockSkewException;
 import io.quorate.error.ErrorDetails;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.metrics.OperationKind;
 import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
@@ -157,13 +158,15 @@ record FutureCalls(Calls calls, boolean isBlocking) {
         final Version next = calls.engine().part(NewVersions.class).above(present);
         if (next == null) {
             final boolean isOfKey = calls.engine().part(NewVersions.class).above(Version.NONE) != null;
-            throw new ClockSkewException(
-                    isOfKey
-                            ? "key \"" + KeyText.of(key) + "\" has version " + present + ", which is too far ahead of"
-                                    + " the nodes' clocks: purge that version"
-                            : "this machine's clock is too far ahead of the nodes' clocks: correct the wrong clock",
-                    ErrorDetails.PERMANENT,
-                    isOfKey ? present : null);
+            throw ErrorKeys.attach(
+                    new ClockSkewException(
+                            isOfKey
+                                    ? "key \"" + KeyText.of(key) + "\" has version " + present
+                                            + ", which is too far ahead of" + " the nodes' clocks: purge that version"
+                                    : "this machine's clock is too far ahead of the nodes' clocks: correct the wrong clock",
+                            ErrorDetails.PERMANENT,
+                            isOfKey ? present : null),
+                    key.clone());
         }
         return next;
     }

@@ -34,7 +34,7 @@ class KeyValuePolicyTest {
     void shouldRefuseAKeyOf129BytesShowingItCut() {
         final String message = key("k".repeat(129));
         assertNotNull(message);
-        assertTrue(message.startsWith("key " + "k".repeat(8) + "...(129 bytes, #"), message);
+        assertTrue(message.startsWith("key " + "k".repeat(8) + "...(129 bytes)"), message);
         assertTrue(message.endsWith(") has 129 bytes, limit 128: shorten it or use KeyValuePolicy.binary"), message);
     }
 

@@ -12,6 +12,7 @@ import io.quorate.engine.internal.operation.OperationStart;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.transport.AtomicStates;
@@ -81,13 +82,15 @@ final class KeyGets {
         final Version version = new Version(view.timestamp(), view.writerId());
         if (open.least != null && version.compareTo(open.least) < 0) {
             // Read repair brings the missed version to the other replicas, so a later try finds it.
-            throw new QuorumNotMetException(
-                    query + " has seen a version of key \"" + KeyText.of(open.key)
-                            + "\" that a get misses: raise read-quorum",
-                    QuorumNotMetException.Reason.CONFIRM,
-                    0,
-                    0,
-                    ErrorDetails.TRANSIENT);
+            throw ErrorKeys.attach(
+                    new QuorumNotMetException(
+                            query + " has seen a version of key \"" + KeyText.of(open.key)
+                                    + "\" that a get misses: raise read-quorum",
+                            QuorumNotMetException.Reason.CONFIRM,
+                            0,
+                            0,
+                            ErrorDetails.TRANSIENT),
+                    open.key);
         }
         return view.exists()
                 ? Optional.of(new FoundKey(

@@ -68,12 +68,12 @@ public final class KeyText {
             final byte b = bytes[i];
             final boolean plain = TextRules.isPrintable(b) && b != '\\';
             if (i >= hiddenFrom || out.length() + (plain ? 1 : ESCAPE_CHARS) > MAX_CHARS) {
-                return out.append("...(")
-                        .append(length)
-                        .append(" bytes, #")
-                        .append(hex.toHexDigits((int) (hash >>> Integer.SIZE)))
-                        .append(')')
-                        .toString();
+                out.append("...(").append(length).append(" bytes");
+                // By a hash, the few hidden characters of a short secret could be found.
+                if (hiddenFrom >= offset + length) {
+                    out.append(", #").append(hex.toHexDigits((int) (hash >>> Integer.SIZE)));
+                }
+                return out.append(')').toString();
             }
             if (plain) {
                 out.append((char) b);

@@ -184,7 +184,7 @@ class EngineErrorTest {
         assertTrue(message.startsWith("put of key \"line\\x0abreak\\x1b[31m\\x5cxxx"), message);
         assertFalse(message.contains("\n"), message);
         assertFalse(message.contains("\u001b"), message);
-        assertTrue(message.contains("xxx...(216 bytes, #"), message);
+        assertTrue(message.contains("xxx...(217 bytes, #"), message);
         assertFalse(message.contains("x".repeat(65)), message);
     }
 

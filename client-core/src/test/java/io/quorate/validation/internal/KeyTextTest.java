@@ -66,14 +66,14 @@ class KeyTextTest {
     @ParameterizedTest
     @CsvSource({
         "session/12345678, session/12345678",
-        "session/123456789, session/12345678...(17 bytes",
-        "app:sessions:1234-5678-9, app:sessions:1234-567...(24 bytes",
-        "123456789, 12345678...(9 bytes",
+        "session/123456789, session/12345678...(17 bytes)",
+        "app:sessions:1234-5678-9, app:sessions:1234-567...(24 bytes)",
+        "123456789, 12345678...(9 bytes)",
         "customers-of-today/, customers-of-today/"
     })
     void shouldShowEightCharactersWhenMoreFollowTheLastSeparator(final String key, final String shown) {
         final byte[] amid = ("a/" + key + "/z").getBytes(StandardCharsets.UTF_8);
-        assertEquals(shown, KeyText.of(amid, 2, key.length()).split(",", -1)[0]);
+        assertEquals(shown, KeyText.of(amid, 2, key.length()));
     }
 
     private static String text(final String key) {

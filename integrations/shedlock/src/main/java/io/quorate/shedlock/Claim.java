@@ -90,7 +90,10 @@ final class Claim {
             if (kept.expiresAt() != null && kept.expiresAt().isAfter(until)) {
                 // The minimum hold seems to be over, but one wrong clock can make it seem so. So the key is not
                 // deleted. With right clocks, it expires within the time of the call.
-                LockSupport.parkNanos(System.nanoTime() - beganNs + ROUNDING.toNanos());
+                final long freeNs = 2 * System.nanoTime() - beganNs + ROUNDING.toNanos();
+                while (freeNs - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
+                    LockSupport.parkNanos(freeNs - System.nanoTime());
+                }
             }
             return;
         }

@@ -209,7 +209,7 @@ public final class AtomicEngine {
                 ? AtomicErrors.closed()
                 : refusalOf(key, fits ? longest : value.encode(0, Long.MAX_VALUE), null);
         if (refusal != null) {
-            accounting.refused(OperationKind.ATOMIC_GET.code(), refusal, null);
+            accounting.refused(OperationKind.ATOMIC_GET.code(), ErrorKeys.attach(refusal, key), null);
             throw refusal;
         }
         return new LeaseWaiter(

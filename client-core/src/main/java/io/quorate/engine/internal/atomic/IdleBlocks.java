@@ -22,7 +22,7 @@ public final class IdleBlocks {
     private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int MAX_IN_FLIGHT = 256;
 
-    /** Further blocks go back only when the client closes. */
+    /** A further block is watched only once its key has asked the cluster again. */
     private static final int MAX_WATCHED = 65_536;
 
     private record Watched(Allowance allowance, long timeoutNs) {}
@@ -44,6 +44,8 @@ public final class IdleBlocks {
             drivers.mailbox.postAsCaller(this, () -> {
                 if (watched.size() < MAX_WATCHED) {
                     watched.add(new Watched(allowance, timeoutNs));
+                } else {
+                    allowance.endWatch();
                 }
                 lookLater();
             });

@@ -147,13 +147,16 @@ final class LeaseCalls {
     private Operation begin(final byte[] key, final Change change, final long withinNs, final Purpose purpose) {
         final Operation operation = new Operation(purpose);
         last = engine.beginUnchecked(key, change, withinNs, operation);
+        operation.call = operation.hasEnded ? null : last;
         return operation;
     }
 
     /** One operation, and whoever waits for it. */
     final class Operation extends WaitingCaller implements AtomicCall.Handler {
         private final Purpose purpose;
+        private @Nullable AtomicCall call;
         private boolean hasEnded;
+        private boolean mayHaveAppliedBefore;
         private @Nullable Verdict verdict;
         private @Nullable QuorateException error;
         private @Nullable Consumer<Operation> listener;
@@ -179,6 +182,11 @@ final class LeaseCalls {
             return verdict != null ? verdict.isApplied() : error == null || error.outcome() != Outcome.NOT_APPLIED;
         }
 
+        /** Whether its verdict is that of a repeat, since the key has forgotten what became of an earlier attempt. */
+        boolean mayHaveAppliedBefore() {
+            return mayHaveAppliedBefore;
+        }
+
         boolean hasEnded() {
             return hasEnded;
         }
@@ -194,6 +202,8 @@ final class LeaseCalls {
         @Override
         public void onVerdict(final Verdict found) {
             verdict = purpose == Purpose.LEAVING ? null : found;
+            mayHaveAppliedBefore =
+                    !found.isApplied() && call != null && found.lineage().mayHaveDroppedAny(call.attempts());
             end();
         }
 
@@ -205,6 +215,7 @@ final class LeaseCalls {
 
         private void end() {
             hasEnded = true;
+            call = null;
             if (last != null && last.handler == this) {
                 last = null;
             }

@@ -169,15 +169,20 @@ public final class LeaseHolder {
         calls.post(() -> {
             calls.cancel(timer);
             calls.runUrgently(key, releasing(), Long.MAX_VALUE).onEnd(release -> {
-                noteRelease(release.verdict());
+                noteRelease(release);
                 LeaseCalls.whenEnded(leavingQueue, () -> onEnd.accept(release.error()));
             });
         });
     }
 
-    /** A release that ends after the TTL proves nothing by a changed key. */
-    private void noteRelease(final @Nullable Verdict verdict) {
-        if (verdict != null && !verdict.isApplied() && leftNs() > 0) {
+    /** A changed key proves nothing after the TTL. Nor does a free or taken lease, if an earlier attempt may have released it. */
+    private void noteRelease(final LeaseCalls.Operation release) {
+        final Verdict verdict = release.verdict();
+        if (verdict == null || verdict.isApplied() || leftNs() <= 0) {
+            return;
+        }
+        final boolean hasOrdinaryValue = verdict.before() != null && !LeaseGuard.isLease(verdict.before());
+        if (hasOrdinaryValue || !release.mayHaveAppliedBefore()) {
             wasChanged = true;
         }
     }

@@ -8,6 +8,7 @@ import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.quorum.internal.atomic.Chain;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
@@ -134,7 +135,7 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
 
     /** Fails the wait as cancelled, unless it has ended. */
     public void cancel() {
-        calls.post(() -> fail(AtomicErrors.cancelledLease(key)));
+        calls.post(() -> fail(ErrorKeys.attach(AtomicErrors.cancelledLease(key), key)));
     }
 
     /** The version of the queue that it has joined, or null. For a simulation, which checks the order by it. */
@@ -591,8 +592,9 @@ public final class LeaseWaiter extends Chain.Link<LeaseWaiter> {
 
     private void cleanUp(final Throwable error) {
         final boolean isInDoubt = mayHold && (onlyClaim == null || onlyClaim.mayHaveApplied());
-        final Throwable told =
-                isInDoubt && error instanceof QuorateException cause ? AtomicErrors.ofClaimInDoubt(cause) : error;
+        final Throwable told = isInDoubt && error instanceof QuorateException cause
+                ? ErrorKeys.attach(AtomicErrors.ofClaimInDoubt(cause), key)
+                : error;
         final Timers.Timer timer = calls.after(CLEAN_UP_NS, () -> endBy(told));
         // Also ends a round that was only prepared, for which others would wait.
         final Operation undoing = undoClaim();

@@ -163,6 +163,10 @@ public final class Allowance {
         return begins;
     }
 
+    public synchronized void endWatch() {
+        isWatched = false;
+    }
+
     /** Ends the watch if there is no block to give back any more. */
     public synchronized boolean staysWatched() {
         isWatched = block > 0 && env.nowNs() - latestEndNs < 0;

@@ -9,6 +9,7 @@ import io.quorate.error.ClientClosedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
+import io.quorate.error.internal.ErrorKeys;
 import io.quorate.thread.internal.SpareThreads;
 import io.quorate.time.Env;
 import io.quorate.transport.internal.fields.FeedFields;
@@ -78,10 +79,12 @@ public final class KeyWatches {
             throw new ClientClosedException("the client is closed", ErrorDetails.PERMANENT);
         }
         if (handlerCount >= MAX_WATCHES) {
-            throw new OverloadedException(
-                    "key \"" + KeyText.of(key) + "\" is not watched, since the client has its limit of " + MAX_WATCHES
-                            + " watches: close some, or read the keys through a near cache",
-                    ErrorDetails.PERMANENT);
+            throw ErrorKeys.attach(
+                    new OverloadedException(
+                            "key \"" + KeyText.of(key) + "\" is not watched, since the client has its limit of "
+                                    + MAX_WATCHES + " watches: close some, or read the keys through a near cache",
+                            ErrorDetails.PERMANENT),
+                    key.clone());
         }
         final KeyWatch watch = watches.computeIfAbsent(
                 new Subject(ByteBuffer.wrap(key), isAtomic, timeoutNs), first -> new KeyWatch(first, key));

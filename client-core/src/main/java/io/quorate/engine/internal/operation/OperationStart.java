@@ -384,12 +384,12 @@ public final class OperationStart {
                 : refuse(operation, gate.refusal(attachment, wasOpen), resumed, handler, attachment);
     }
 
-    /** A write that is {@code resumed} stays in doubt. */
     private static QuorateException withKey(
             final QuorateException error, final byte[] key, final int offset, final int length) {
         return ErrorKeys.attach(error, Arrays.copyOfRange(key, offset, offset + length));
     }
 
+    /** A write that is {@code resumed} stays in doubt. */
     private long refuse(
             final byte operation,
             final QuorateException cause,
