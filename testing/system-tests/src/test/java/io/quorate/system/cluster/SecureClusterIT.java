@@ -10,7 +10,7 @@ import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.load.internal.Json;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
-import io.quorate.system.Project;
+import io.quorate.system.project.KubernetesManifests;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -76,7 +76,7 @@ class SecureClusterIT {
         assertTrue(result.err().contains(reason), result.err());
     }
 
-    /** The nodes get the arguments that docs/containers.md gives them, and the files of the secret. */
+    /** The nodes get the arguments that the manifest gives them, and the files of the secret. */
     @Test
     void shouldVoteAndServeWhenTheManualOfKubernetesIsFollowed() throws Exception {
         final Path made = temp.resolve("certs");
@@ -86,11 +86,11 @@ class SecureClusterIT {
         Files.copy(made.resolve("ca.crt"), secret.resolve("ca.crt"));
         Files.copy(made.resolve("127.0.0.1.crt"), secret.resolve("tls.crt"));
         Files.copy(made.resolve("127.0.0.1.key"), secret.resolve("tls.key"));
-        final String[] arguments = Files.readString(Project.file("docs/containers.md"))
-                .lines()
-                .filter(line -> line.startsWith("- --tls-"))
-                .map(line -> line.substring(2).replace("=/tls/", "=" + secret + "/"))
-                .toArray(String[]::new);
+        final String[] arguments =
+                KubernetesManifests.argsOf(KubernetesManifests.read("nodes.yaml", "StatefulSet")).stream()
+                        .filter(argument -> argument.startsWith("--tls-"))
+                        .map(argument -> argument.replace("=/tls/", "=" + secret + "/"))
+                        .toArray(String[]::new);
         assertEquals(3, arguments.length);
         try (NodeProcesses nodes = NodeProcesses.start(temp, arguments)) {
             final String target = "--target=" + nodes.target();

@@ -377,10 +377,10 @@ class AccessTest {
 
         // The first name also names the files.
         assertEquals(
-                Status.Code.PERMISSION_DENIED, scan(authority.issue(day, "127.0.0.9", "127.0.0.1", "reader.example")));
-        assertEquals(Status.Code.UNAUTHENTICATED, scan(authority.issue(day, "revoked.example", "127.0.0.1")));
+                Status.Code.PERMISSION_DENIED,
+                scan(authority.issue(day, "127.0.0.9", "reader.example", "member.example")));
         assertEquals(Status.Code.UNAUTHENTICATED, scan(authority.issue(day, "revoked.example", "member.example")));
-        assertEquals(Status.Code.OK, scan(ofNode));
+        assertEquals(Status.Code.OK, scan(authority.issue(day, "127.0.0.8", "member.example", "other.example")));
     }
 
     @Test
