@@ -20,7 +20,7 @@ final class AccidentBugs {
                     in("ClusterHistory", "PurgeLimits.min(purgedUpTo, limit)", "purgedUpTo")),
             bug(
                     "OLD_FLOOR_STAYS_CONFIRMED",
-                    seed("purgesWithoutQueues", 134),
+                    seed("purgesWithoutQueues", 418),
                     in(
                             "ClusterHistory",
                             "PurgeLimits.min(confirmedFloor, 1)",

@@ -93,7 +93,7 @@ final class AtomicBugs {
                     answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
             bug(
                     "SUCCESS_WITHOUT_ACCEPT",
-                    seed("atomicWithoutLoopsAndQueues", 559),
+                    seed("atomicWithoutLoopsAndQueues", 605),
                     answersAtOnce("!attempt.isListed() && listed != null")),
             bug(
                     "FAILURE_FROM_CACHE",
@@ -103,7 +103,7 @@ final class AtomicBugs {
             // Reads between rounds.
             bug(
                     "ANSWER_FROM_UNCHOSEN_STATE",
-                    seed("atomicWithoutLoopsAndQueues", 36),
+                    seed("atomicWithoutLoopsAndQueues", 63),
                     in("Proposer", "read.isWon() ? Found", "true ? Found")),
             bug(
                     "ANSWER_FROM_EARLIER_READ",

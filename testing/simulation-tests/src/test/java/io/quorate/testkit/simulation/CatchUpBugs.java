@@ -87,7 +87,7 @@ final class CatchUpBugs {
                     in("ReplicaRepair", "ended.beganNs()", "peers.nowNs()")),
             bug(
                     "SKIPPED_PEER_HIDDEN",
-                    seed("catchUp", 61),
+                    seed("catchUp", 93),
                     in("RepairRound", "unfitCount++; skipped.put(member, problem);", "unfitCount++;")));
 
     private CatchUpBugs() {}
