@@ -4,7 +4,6 @@ import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.ring.NodeDescriptor;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -19,15 +18,16 @@ public final class AddedZones {
     @Option(
             names = {"--zone", "--zones"},
             paramLabel = "NAME,...",
+            defaultValue = "",
             description =
                     "Their zone, for example a rack, or the zone of each, in the same order. The replicas of a key"
                             + " are in different zones if there are enough. Needed in a cluster with zones.")
-    private @Nullable String zones;
+    private String zones;
 
     /** The zone of one of so many new members; empty for none. */
     public String zoneOf(final int index, final int count) {
-        if (zones == null || !zones.contains(",")) {
-            return zones == null ? "" : zones;
+        if (!zones.contains(",")) {
+            return zones;
         }
         try {
             return ZonesOption.perMember("--zones", zones, count)[index];
