@@ -112,6 +112,7 @@ final class LocksAndSessions {
                     "the release's waiter stays first");
             assertFalse(waiter.isDone());
 
+            keys.set(LEASE, "no lease");
             keys.delete(LEASE);
             try (Lease next = waiter.get(TIMEOUT_S, TimeUnit.SECONDS).orElseThrow()) {
                 assertTrue(next.token() > Long.parseLong(Files.readString(recorded.resolve(LEASE + ".token"))));
