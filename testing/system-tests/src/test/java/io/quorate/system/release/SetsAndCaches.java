@@ -78,6 +78,7 @@ final class SetsAndCaches {
         assertEquals(Optional.empty(), keys.acquire(LEADER, DAY, Duration.ZERO));
         assertEquals(Optional.empty(), keys.holderOf(RELEASED));
 
+        keys.set(LEADER, "no lease");
         keys.delete(LEADER);
         for (final String name : List.of(LEADER, RELEASED)) {
             try (Lease next = keys.acquire(name, DAY, Duration.ZERO).orElseThrow()) {
