@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +44,18 @@ record AsyncAtomicKeyMap<V>(AtomicCalls calls, MapFormat<V> format) implements A
 
     @Override
     public CompletableFuture<Optional<V>> update(final String key, final UnaryOperator<@Nullable V> function) {
+        return started(() -> {
+            final MapUpdate<V> update = new MapUpdate<>(format, key, function);
+            return converted(() -> update.start(calls), update::valueOf);
+        });
+    }
+
+    @Override
+    public CompletableFuture<MapResult<V>> updateIf(
+            final String key, final Predicate<@Nullable V> condition, final UnaryOperator<@Nullable V> function) {
         return converted(
-                () -> calls.updateVersioned(format.key(key), format.onBytes(key, function)),
-                result -> format.decodeUpdate(key, result));
+                () -> new MapUpdate<>(format, key, condition, function).start(calls),
+                result -> format.resultOf(key, result));
     }
 
     @Override
@@ -112,8 +122,7 @@ record AsyncAtomicKeyMap<V>(AtomicCalls calls, MapFormat<V> format) implements A
     @Override
     public CompletableFuture<MapResult<V>> updateEntry(final String key, final UnaryOperator<@Nullable V> function) {
         return converted(
-                () -> calls.updateVersioned(format.key(key), format.onBytes(key, function)),
-                result -> format.resultOf(key, result));
+                () -> new MapUpdate<>(format, key, function).start(calls), result -> format.resultOf(key, result));
     }
 
     @Override

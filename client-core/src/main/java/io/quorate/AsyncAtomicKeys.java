@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -476,6 +477,38 @@ public final class AsyncAtomicKeys {
      */
     public CompletableFuture<AtomicResult> update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
         return calls.update(key.clone(), function);
+    }
+
+    /**
+     * Like {@link AtomicKeys#updateIf(String, Predicate, UnaryOperator)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @param condition takes the present value, or null
+     * @param function maps that value to the new one; null stands for no value
+     * @return whether the condition held, and what the key holds and held
+     * @since 0.11.0
+     */
+    public CompletableFuture<AtomicResult> updateIf(
+            final String key,
+            final Predicate<@Nullable String> condition,
+            final UnaryOperator<@Nullable String> function) {
+        return started(() -> calls.updateIf(key, condition, function));
+    }
+
+    /**
+     * Like {@link AtomicKeys#updateIf(String, Predicate, UnaryOperator)}, for bytes.
+     *
+     * @param key bytes
+     * @param condition takes the present value, or null
+     * @param function maps that value to the new one; null stands for no value
+     * @return whether the condition held, and what the key holds and held
+     * @since 0.11.0
+     */
+    public CompletableFuture<AtomicResult> updateIf(
+            final byte[] key,
+            final Predicate<byte @Nullable []> condition,
+            final UnaryOperator<byte @Nullable []> function) {
+        return calls.updateIf(key.clone(), condition, function);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.quorate.version.Version;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,20 @@ public interface AsyncAtomicMap<V> extends AsyncQuorateMap<V> {
      */
     default CompletableFuture<MapResult<V>> updateEntry(final String key, final UnaryOperator<@Nullable V> function) {
         throw MapFormat.lackedBy(this, "updateEntry");
+    }
+
+    /**
+     * Like {@link AtomicMap#updateIf}.
+     *
+     * @param key without the prefix
+     * @param condition takes the present value, or null
+     * @param function maps that value to the new one; null stands for no value
+     * @return whether the condition held, and what the key holds and held
+     * @since 0.11.0
+     */
+    default CompletableFuture<MapResult<V>> updateIf(
+            final String key, final Predicate<@Nullable V> condition, final UnaryOperator<@Nullable V> function) {
+        throw MapFormat.lackedBy(this, "updateIf");
     }
 
     /**

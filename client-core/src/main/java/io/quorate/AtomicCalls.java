@@ -2,6 +2,7 @@ package io.quorate;
 
 import io.quorate.call.internal.CallFuture;
 import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.LendingFuture;
 import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -182,29 +184,67 @@ record AtomicCalls(
 
     CallFuture<AtomicResult> update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
         Objects.requireNonNull(function, "function");
-        return change(key, null, engine().guarded(updateBy(function)));
+        return change(key, null, engine().guarded(updateBy(function), null));
     }
 
-    /** An update whose function also depends on the version of the present value. */
-    CallFuture<AtomicResult> updateVersioned(
-            final byte[] key, final Function<@Nullable Version, UnaryOperator<byte @Nullable []>> function) {
-        final Changes.Updating change = present -> updateBy(function.apply(present == null ? null : present.version()))
-                .editOf(present);
-        return change(key, null, engine().guarded(change));
+    CallFuture<AtomicResult> updateIf(
+            final byte[] key,
+            final Predicate<byte @Nullable []> condition,
+            final UnaryOperator<byte @Nullable []> function) {
+        Objects.requireNonNull(condition, "condition");
+        Objects.requireNonNull(function, "function");
+        final Plan plan = present ->
+                condition.test(present == null ? null : present.value().clone()) ? function : null;
+        return change(key, null, engine().guarded(following(plan), null));
+    }
+
+    CallFuture<AtomicResult> updateIf(
+            final String key,
+            final Predicate<@Nullable String> condition,
+            final UnaryOperator<@Nullable String> function) {
+        Objects.requireNonNull(condition, "condition");
+        return updateIf(key(key), bytes -> condition.test(textOf(bytes)), onText(function));
+    }
+
+    /** Decides by the present value what an update does. */
+    interface Plan {
+        /** Null leaves the key alone. */
+        @Nullable
+        UnaryOperator<byte @Nullable []> functionFor(@Nullable Entry present);
+    }
+
+    CallFuture<AtomicResult> updateTyped(final byte[] key, final Plan plan) {
+        return changeTyped(key, null, following(plan));
     }
 
     /** A replace whose value is made of the stored one. As a put does, and unlike an update, it gives the key the TTL of this view. */
-    CallFuture<AtomicResult> replaceVersioned(
-            final byte[] key,
-            final byte[] value,
-            final Version expected,
-            final Function<@Nullable Version, UnaryOperator<byte @Nullable []>> function) {
+    CallFuture<AtomicResult> replaceTyped(
+            final byte[] key, final byte[] value, final Version expected, final Plan plan) {
         final Change change = present -> {
-            final Change.Edit edit =
-                    Objects.requireNonNull(updateBy(function.apply(expected)).editOf(present));
+            final Change.Edit edit = Objects.requireNonNull(following(plan).editOf(present));
             return Changes.put(Objects.requireNonNull(edit.value()), ttl).editOf(present);
         };
-        return change(key, value, engine().guarded(Changes.ifVersion(expected, change)));
+        return changeTyped(key, value, Changes.ifVersion(expected, change));
+    }
+
+    /** A caller that blocks lends its thread to the codec. */
+    private CallFuture<AtomicResult> changeTyped(final byte[] key, final byte @Nullable [] value, final Change change) {
+        if (whenFull != WhenFull.WAIT) {
+            return change(key, value, engine().guarded(change, null));
+        }
+        final LendingFuture<AtomicResult> future = new LendingFuture<>(calls, timeoutNs());
+        return begin(key, value, engine().guarded(change, future), future, AtomicCalls::resultOf);
+    }
+
+    private Changes.Updating following(final Plan plan) {
+        return present -> {
+            final UnaryOperator<byte @Nullable []> function = plan.functionFor(present);
+            return function == null ? null : updateBy(function).editOf(present);
+        };
+    }
+
+    private static @Nullable String textOf(final byte @Nullable [] bytes) {
+        return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
     }
 
     private Change updateBy(final UnaryOperator<byte @Nullable []> function) {
@@ -214,7 +254,7 @@ record AtomicCalls(
     UnaryOperator<byte @Nullable []> onText(final UnaryOperator<@Nullable String> function) {
         Objects.requireNonNull(function, "function");
         return bytes -> {
-            final String before = bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+            final String before = textOf(bytes);
             final String text = function.apply(before);
             if (before != null
                     && text != null
@@ -233,11 +273,11 @@ record AtomicCalls(
     }
 
     CallFuture<AtomicResult> change(final byte[] key, final byte @Nullable [] value, final Change change) {
-        return begin(
-                key,
-                value,
-                change,
-                verdict -> new AtomicResult(verdict.isApplied(), valueOf(verdict.after()), valueOf(verdict.before())));
+        return begin(key, value, change, AtomicCalls::resultOf);
+    }
+
+    private static AtomicResult resultOf(final Verdict verdict) {
+        return new AtomicResult(verdict.isApplied(), valueOf(verdict.after()), valueOf(verdict.before()));
     }
 
     CallFuture<AtomicFate> fateOf(final InDoubtException doubt) {
@@ -269,7 +309,15 @@ record AtomicCalls(
 
     <T> CallFuture<T> begin(
             final byte[] key, final byte @Nullable [] value, final Change change, final Function<Verdict, T> reader) {
-        final ManagedFuture<T> future = new ManagedFuture<>(calls, options.executor());
+        return begin(key, value, change, new ManagedFuture<>(calls, options.executor()), reader);
+    }
+
+    private <T> CallFuture<T> begin(
+            final byte[] key,
+            final byte @Nullable [] value,
+            final Change change,
+            final ManagedFuture<T> future,
+            final Function<Verdict, T> reader) {
         final boolean isForCache = purpose == Purpose.CACHE && value != null && change.kind() != Change.Kind.RELEASING;
         final Caller<T> caller =
                 isForCache ? new ShareCaller<>(SpaceShare.CACHE, future, reader) : new Caller<>(future, reader);

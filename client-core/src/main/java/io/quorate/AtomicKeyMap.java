@@ -5,6 +5,7 @@ import io.quorate.version.Version;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +46,14 @@ record AtomicKeyMap<V>(AtomicKeys view, MapFormat<V> format) implements AtomicMa
 
     @Override
     public Optional<V> update(final String key, final UnaryOperator<@Nullable V> function) {
-        return format.decodeUpdate(
-                key,
-                view.call("update", calls -> calls.updateVersioned(format.key(key), format.onBytes(key, function))));
+        final MapUpdate<V> update = new MapUpdate<>(format, key, function);
+        return update.valueOf(view.call("update", update::start));
+    }
+
+    @Override
+    public MapResult<V> updateIf(
+            final String key, final Predicate<@Nullable V> condition, final UnaryOperator<@Nullable V> function) {
+        return format.resultOf(key, view.call("updateIf", new MapUpdate<>(format, key, condition, function)::start));
     }
 
     @Override
@@ -102,10 +108,7 @@ record AtomicKeyMap<V>(AtomicKeys view, MapFormat<V> format) implements AtomicMa
 
     @Override
     public MapResult<V> updateEntry(final String key, final UnaryOperator<@Nullable V> function) {
-        return format.resultOf(
-                key,
-                view.call(
-                        "updateEntry", calls -> calls.updateVersioned(format.key(key), format.onBytes(key, function))));
+        return format.resultOf(key, view.call("updateEntry", new MapUpdate<>(format, key, function)::start));
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -557,6 +558,39 @@ public final class AtomicKeys {
      */
     public AtomicResult update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
         return await("update", () -> calls.update(key.clone(), function));
+    }
+
+    /**
+     * Like {@link #update(String, UnaryOperator)}, but leaves the key alone unless a condition holds: it then keeps its value, its version and its expiry.
+     * The condition runs as the function does, and on the same value.
+     *
+     * @param key text, encoded as UTF-8
+     * @param condition takes the present value, or null
+     * @param function maps that value to the new one; null stands for no value
+     * @return whether the condition held, and what the key holds and held
+     * @since 0.11.0
+     */
+    public AtomicResult updateIf(
+            final String key,
+            final Predicate<@Nullable String> condition,
+            final UnaryOperator<@Nullable String> function) {
+        return await("updateIf", () -> calls.updateIf(key, condition, function));
+    }
+
+    /**
+     * Like {@link #updateIf(String, Predicate, UnaryOperator)}, for bytes.
+     *
+     * @param key bytes
+     * @param condition takes the present value, or null
+     * @param function maps that value to the new one; null stands for no value
+     * @return whether the condition held, and what the key holds and held
+     * @since 0.11.0
+     */
+    public AtomicResult updateIf(
+            final byte[] key,
+            final Predicate<byte @Nullable []> condition,
+            final UnaryOperator<byte @Nullable []> function) {
+        return await("updateIf", () -> calls.updateIf(key.clone(), condition, function));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.quorate;
 import io.quorate.version.Version;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,20 @@ public interface AtomicMap<V> extends QuorateMap<V> {
      */
     default MapResult<V> updateEntry(final String key, final UnaryOperator<@Nullable V> function) {
         throw MapFormat.lackedBy(this, "updateEntry");
+    }
+
+    /**
+     * Like {@link #updateEntry}, but leaves the key alone unless a condition holds, as {@link AtomicKeys#updateIf(String, Predicate, UnaryOperator)} does.
+     *
+     * @param key without the prefix
+     * @param condition takes the present value, or null
+     * @param function maps that value to the new one; null stands for no value
+     * @return whether the condition held, and what the key holds and held
+     * @since 0.11.0
+     */
+    default MapResult<V> updateIf(
+            final String key, final Predicate<@Nullable V> condition, final UnaryOperator<@Nullable V> function) {
+        throw MapFormat.lackedBy(this, "updateIf");
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.quorate;
 
 import io.quorate.call.internal.CallFuture;
+import io.quorate.call.internal.CheckingCodec;
+import io.quorate.call.internal.CheckingCodec.Encoded;
 import io.quorate.call.internal.Values;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.Outcome;
@@ -15,9 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,9 +85,9 @@ record MapFormat<V>(String name, Codec<V> codec) {
     /** The stored value is read as for an update, so that the codec can keep what its class does not know. */
     CallFuture<AtomicResult> replace(final AtomicCalls calls, final String key, final V value, final Version expected) {
         // Encoded now, since the caller may change the object while the call is under way.
-        final byte[] encoded = encodeUpdate(key, null, value);
-        return calls.replaceVersioned(
-                key(key), encoded, expected, onBytes(key, stored -> codec.decode(encoded.clone())));
+        final byte[] encoded = encodeUpdate(key, null, value).bytes();
+        return calls.replaceTyped(
+                key(key), encoded, expected, new MapUpdate<>(this, key, stored -> codec.decode(encoded.clone())));
     }
 
     byte[] encode(final V value) {
@@ -101,10 +101,15 @@ record MapFormat<V>(String name, Codec<V> codec) {
     }
 
     /** For a write that returns what it has stored: failing to decode that afterwards would report an applied write as not applied. */
-    private byte[] encodeUpdate(final String key, final byte @Nullable [] stored, final V value) {
+    @SuppressWarnings("unchecked") // a codec checks its own values
+    Encoded<V> encodeUpdate(final String key, final byte @Nullable [] stored, final V value) {
+        if (codec instanceof CheckingCodec<?> checking) {
+            return ((CheckingCodec<V>) checking).encodeChecked(stored, value);
+        }
         final byte[] bytes = (stored == null ? encode(value) : present(codec.encodeUpdate(stored, value))).clone();
         try {
-            Objects.requireNonNull(codec.decode(bytes.clone()), "the codec has returned null");
+            return new Encoded<>(
+                    bytes, Objects.requireNonNull(codec.decode(bytes.clone()), "the codec has returned null"));
         } catch (final Exception e) {
             throw new UndecodableValueException(
                     "the new value of key \"" + KeyText.of(key(key)) + "\", " + bytes.length
@@ -112,7 +117,6 @@ record MapFormat<V>(String name, Codec<V> codec) {
                     name + SEPARATOR + key,
                     new ErrorDetails(Outcome.NOT_APPLIED, null, false, List.of(), RedactedException.of(e)));
         }
-        return bytes;
     }
 
     /** The value of a key that has these bytes; empty if it has none. */
@@ -129,31 +133,6 @@ record MapFormat<V>(String name, Codec<V> codec) {
 
     Optional<V> decode(final String key, final AtomicValue value) {
         return decode(key, value.bytes(), value.version());
-    }
-
-    /** An update function on bytes. It takes their version for its errors. */
-    Function<@Nullable Version, UnaryOperator<byte @Nullable []>> onBytes(
-            final String key, final UnaryOperator<@Nullable V> function) {
-        Objects.requireNonNull(function, "function");
-        return version -> bytes -> {
-            // A codec may keep the array that it decodes, and the function may then change it.
-            final byte[] stored = bytes == null ? null : bytes.clone();
-            final V next = function.apply(decode(key, bytes, version).orElse(null));
-            return next == null ? null : encodeUpdate(key, stored, next);
-        };
-    }
-
-    Optional<V> decodeUpdate(final String key, final AtomicResult result) {
-        try {
-            return decode(key, result.value());
-        } catch (final UndecodableValueException e) {
-            // Only an inconsistent codec fails here: it decoded the same bytes before the write.
-            throw new UndecodableValueException(
-                    "the update of key \"" + KeyText.of(key(key))
-                            + "\" was applied, but then its codec failed: do not repeat it",
-                    e.key(),
-                    new ErrorDetails(Outcome.INDETERMINATE, result.value().version(), false, List.of(), e.getCause()));
-        }
     }
 
     /** A fake map for tests need not implement what its tests do not call. */

@@ -2,10 +2,12 @@ package io.quorate.jackson;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.AsyncAtomicMap;
+import io.quorate.AtomicKeys;
 import io.quorate.AtomicMap;
 import io.quorate.Codec;
 import io.quorate.MapEntry;
@@ -16,9 +18,12 @@ import io.quorate.ScanOptions;
 import io.quorate.error.UndecodableValueException;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.version.Version;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -56,6 +61,64 @@ final class MapEntriesTest {
         }
         assertTrue(orders.delete("bad", scanned.get("bad").version()).applied());
         assertEquals(List.of("good"), orders.keys().toList());
+    }
+
+    @Test
+    void shouldLeaveVersionAndExpiryAloneWhenTheConditionOfAnUpdateFails() {
+        final AtomicKeys keys = client.atomic().withTtl(Duration.ofHours(1));
+        final AtomicMap<Order> renewing = keys.map("orders", JacksonCodec.of(Order.class));
+        orders.put("1", new Order(1));
+        final Version read = orders.getEntry("1").orElseThrow().version();
+
+        assertFalse(
+                renewing.updateIf("1", order -> order.cents > 1, order -> null).applied());
+        assertFalse(keys.async()
+                .map("orders", JacksonCodec.of(Order.class))
+                .updateIf("1", Objects::isNull, order -> null)
+                .join()
+                .applied());
+        assertFalse(keys.updateIf("orders/1", String::isEmpty, text -> null).applied());
+        assertFalse(keys.async()
+                .updateIf(Codec.TEXT.encode("orders/1"), Objects::isNull, bytes -> null)
+                .join()
+                .applied());
+        assertFalse(renewing.updateIf("absent", Objects::nonNull, order -> new Order(1))
+                .applied());
+
+        assertEquals(List.of("1"), orders.keys().toList());
+        assertNull(keys.get("orders/1").expiresAt());
+        assertTrue(orders.replace("1", new Order(2), read).applied());
+    }
+
+    @Test
+    void shouldUpdateAsUsualWhenTheConditionHolds() {
+        assertTrue(orders.updateIf("1", Objects::isNull, order -> new Order(1)).applied());
+        assertEquals(
+                new Order(2),
+                orders.updateIf("1", order -> order.cents == 1, order -> new Order(2))
+                        .entry()
+                        .orElseThrow()
+                        .value());
+        assertTrue(client.atomic()
+                .updateIf("orders/1", text -> text.contains("2"), text -> null)
+                .applied());
+        assertEquals(Optional.empty(), orders.get("1"));
+    }
+
+    @Test
+    void shouldRunTheCodecOnEachCallersThreadWhenBlockingCallsUpdateALargeValue() {
+        final AtomicMap<String> texts = client.atomic().map("texts", Codec.TEXT);
+        texts.put("1", "x".repeat(5_000));
+
+        IntStream.range(0, 200).parallel().forEach(i -> {
+            final Thread caller = Thread.currentThread();
+            texts.update("1", text -> {
+                assertEquals(caller, Thread.currentThread());
+                return text + "x";
+            });
+        });
+
+        assertEquals(5_200, texts.get("1").orElseThrow().length());
     }
 
     @Test

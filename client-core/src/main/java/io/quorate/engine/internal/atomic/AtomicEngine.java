@@ -30,6 +30,7 @@ import io.quorate.validation.KeyValuePolicy;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
@@ -103,8 +104,8 @@ public final class AtomicEngine {
     }
 
     /** Wraps a change that runs user code, for one operation. */
-    public Change guarded(final Change change) {
-        return new UserChange(change, drivers);
+    public Change guarded(final Change change, final @Nullable Executor caller) {
+        return new UserChange(change, drivers, caller);
     }
 
     /** What the client's rate limiters know. It is made for the first one. */

@@ -5,6 +5,7 @@ import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.StepAborted;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +28,13 @@ final class UserChange implements Change {
         }
     }
 
+    /** A codec takes less time for a smaller value than the way to another thread and back does. */
+    private static final int LARGE_VALUE_BYTES = 4096;
+
     private final Change function;
     private final KeyDrivers drivers;
+    /** The thread of a caller that blocks, which takes the work on large values off the event loop. */
+    private final @Nullable Executor caller;
 
     @SuppressWarnings("NullAway.Init") // set before the call is posted
     private AtomicCall call;
@@ -36,9 +42,10 @@ final class UserChange implements Change {
     private volatile @Nullable Result last;
     private volatile boolean isRunning;
 
-    UserChange(final Change function, final KeyDrivers drivers) {
+    UserChange(final Change function, final KeyDrivers drivers, final @Nullable Executor caller) {
         this.function = function;
         this.drivers = drivers;
+        this.caller = caller;
     }
 
     void belongTo(final AtomicCall newCall) {
@@ -74,11 +81,12 @@ final class UserChange implements Change {
         final KeyDriver driver = Objects.requireNonNull(call.driver);
         driver.lastFunction = this;
         isRunning = true;
+        if (caller != null && present != null && present.value().length >= LARGE_VALUE_BYTES) {
+            caller.execute(() -> applyAndResume(present, driver.times));
+            throw new StepAborted();
+        }
         if (!mailbox.mayRunUserCode(call.origin)) {
-            mailbox.tell(call.origin, Mailbox.TaskKind.UPDATE_FUNCTION, () -> {
-                apply(present, driver.times);
-                resumeDriver();
-            });
+            mailbox.tell(call.origin, Mailbox.TaskKind.UPDATE_FUNCTION, () -> applyAndResume(present, driver.times));
             throw new StepAborted();
         }
         final long userCode = mailbox.beginUserCode();
@@ -87,6 +95,11 @@ final class UserChange implements Change {
         } finally {
             endOrResume(userCode);
         }
+    }
+
+    private void applyAndResume(final @Nullable Entry present, final KeyTimes times) {
+        apply(present, times);
+        resumeDriver();
     }
 
     private void endOrResume(final long userCode) {

@@ -1,0 +1,54 @@
+package io.quorate.call.internal;
+
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The future of a blocking call whose thread runs tasks for it while it waits. A task is dropped if the call has ended, or was interrupted.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * @param <T> the result
+ */
+public final class LendingFuture<T> extends ManagedFuture<T> implements Executor {
+
+    private static final Runnable WAKE_UP = () -> {};
+
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    private final long timeoutNs;
+
+    public LendingFuture(final Calls calls, final long timeoutNs) {
+        super(calls, null);
+        this.timeoutNs = timeoutNs;
+    }
+
+    @Override
+    public void execute(final Runnable task) {
+        tasks.add(task);
+    }
+
+    @Override
+    public void resolve(final T result) {
+        super.resolve(result);
+        tasks.add(WAKE_UP);
+    }
+
+    @Override
+    public void reject(final Throwable error) {
+        super.reject(error);
+        tasks.add(WAKE_UP);
+    }
+
+    @Override
+    void awaitCapacityAsNeeded() throws InterruptedException {
+        while (!isDone()) {
+            final Runnable task = tasks.poll(timeoutNs, TimeUnit.NANOSECONDS);
+            if (task == null) {
+                return;
+            }
+            task.run();
+        }
+    }
+}
