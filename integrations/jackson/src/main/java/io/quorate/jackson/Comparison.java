@@ -3,7 +3,6 @@ package io.quorate.jackson;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
-import java.net.URL;
 import java.nio.ByteBuffer;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -104,6 +103,9 @@ final class Comparison {
         if (value instanceof AtomicReference<?> reference) {
             return contentOf(reference.get());
         }
+        if (value != null && OpaqueValues.isNode(value.getClass())) {
+            return contentOf(OpaqueValues.contentOfNode(value));
+        }
         if (value instanceof Map.Entry<?, ?> entry) {
             return Collections.singletonMap(entry.getKey(), entry.getValue());
         }
@@ -144,18 +146,23 @@ final class Comparison {
         if (value instanceof Date) {
             return Date.class;
         }
+        if (OpaqueValues.isOpaque(type)) {
+            return OpaqueValues.familyOf(value);
+        }
         // A lazy entity stands for an object of the declared class, and adds no property to it.
         return type.getName().contains("$HibernateProxy") ? type.getSuperclass() : type;
     }
 
-    /** A class with its own serializer may come back as another of its family, as Jackson's nodes and the proxies of JPA do. */
+    /** A class with its own serializer may come back as another of its family, as the proxies of JPA do. */
     private List<Difference> judgeMissing(
             final Class<?> kind, final Map<Class<?>, List<Object>> before, final Map<Class<?>, List<Object>> back) {
         for (final Map.Entry<Class<?>, List<Object>> other : back.entrySet()) {
             final boolean hasGrown = other.getValue().size()
                     > before.getOrDefault(other.getKey(), List.of()).size();
             if (hasGrown
-                    && (UNTYPED.contains(other.getKey()) || classes.get(kind).isBean())) {
+                    && (UNTYPED.contains(other.getKey())
+                            || OpaqueValues.isOpaque(kind)
+                            || classes.get(kind).isBean())) {
                 return loss("is a " + kind.getTypeName() + ", but would come back as a "
                         + other.getKey().getTypeName()
                         + ": declare it with its own class, or add @JsonTypeInfo to the declared one");
@@ -181,9 +188,11 @@ final class Comparison {
             return compareMaps(written, read);
         }
         final StoredClass stored = classes.get(kind);
-        if (written.get(0) instanceof Enum || (!stored.isBean() && kind != Object.class && StoredClass.isOfJdk(kind))) {
-            // A URL would resolve its host to compare itself.
-            return areSame(written, read, value -> value instanceof URL ? value.toString() : value) ? SAME : CHANGED;
+        if (written.get(0) instanceof Enum || OpaqueValues.mayBeShortened(kind)) {
+            return areSame(written, read, value -> value) ? SAME : CHANGED;
+        }
+        if (OpaqueValues.isOpaque(kind)) {
+            return areSame(written, read, OpaqueValues::stateOf) ? SAME : loss(OpaqueValues.problemOf(kind));
         }
         if (stored.lacksKotlinModule()) {
             return loss("cannot be stored, because " + KotlinSupport.adviceFor(kind));
@@ -247,6 +256,11 @@ final class Comparison {
         List<Difference> derived = SAME;
         for (final StoredClass.Property property : stored.properties()) {
             final Field field = property.field();
+            if (StoredClass.isOfJdk(property.getter().getDeclaringClass())) {
+                // Its field cannot be seen, so nothing shows that the property is derived.
+                differences = join(differences, compareDerived(stored, property, written, read));
+                continue;
+            }
             if (field == null) {
                 derived = join(derived, compareDerived(stored, property, written, read));
                 continue;

@@ -13,7 +13,7 @@ import io.quorate.Codec;
  * Codecs for JSON in UTF-8, by Jackson 2: {@code client.map("users", JacksonCodec.of(User.class))}.
  *
  * <p>They store only what they can read back. Each value is read again before it is sent, and a {@link io.quorate.error.ValidationException} names a property
- * that would not come back. An {@code update} keeps the stored properties that the class does not know, and the digits of numbers that it does not change.
+ * that would not come back. An {@code update} leaves what it does not change as it is stored, and fails if it could lose or misplace what the class does not know.
  *
  * <p><b>Threads.</b> The codecs are thread-safe. <b>Errors.</b> Text behind the value is an error, and so is JSON's {@code null}. No message quotes a value.
  */

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** JSON as a tree of {@link Fields}, lists, strings and {@link Literal}s. Jackson's own trees do not keep the text of a number. */
@@ -28,7 +29,27 @@ final class Json {
 
     /** An object. */
     @SuppressWarnings("serial") // never serialized
-    static final class Fields extends LinkedHashMap<String, Object> {}
+    static final class Fields extends LinkedHashMap<String, Object> {
+        private final @Nullable Object owner;
+
+        Fields(final @Nullable Object owner) {
+            this.owner = owner;
+        }
+
+        /** What it was written from, if that is known. */
+        @Nullable
+        Object owner() {
+            return owner;
+        }
+
+        Fields inOrderOf(final Fields other) {
+            final Fields ordered = new Fields(owner);
+            ordered.putAll(other);
+            ordered.keySet().retainAll(keySet());
+            ordered.putAll(this);
+            return ordered;
+        }
+    }
 
     /** A number, a truth value or null, as it is written. */
     record Literal(String text) {
@@ -60,25 +81,32 @@ final class Json {
     }
 
     static Object parse(final byte[] json) throws IOException {
-        try (JsonParser in = FACTORY.createParser(json)) {
+        return parse(new Mapping.Layout(json, Map.of(), false));
+    }
+
+    static Object parse(final Mapping.Layout layout) throws IOException {
+        try (JsonParser in = FACTORY.createParser(layout.json())) {
             in.nextToken();
-            return parse(in);
+            return parse(in, layout.owners());
         }
     }
 
-    private static Object parse(final JsonParser in) throws IOException {
+    private static Object parse(final JsonParser in, final Map<String, Object> owners) throws IOException {
         if (in.hasToken(JsonToken.START_OBJECT)) {
-            final Fields fields = new Fields();
+            final Fields fields = new Fields(
+                    owners.isEmpty()
+                            ? null
+                            : owners.get(in.getParsingContext().pathAsPointer().toString()));
             for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
                 in.nextToken();
-                fields.put(name, parse(in));
+                fields.put(name, parse(in, owners));
             }
             return fields;
         }
         if (in.hasToken(JsonToken.START_ARRAY)) {
             final List<Object> list = new ArrayList<>();
             while (in.nextToken() != JsonToken.END_ARRAY) {
-                list.add(parse(in));
+                list.add(parse(in, owners));
             }
             return list;
         }
@@ -118,15 +146,20 @@ final class Json {
         return tree instanceof Fields fields ? fields.values() : tree instanceof List<?> list ? list : List.of();
     }
 
-    static int countNames(final Object tree) {
-        int count = tree instanceof Fields fields ? fields.size() : 0;
-        for (final Object child : childrenOf(tree)) {
-            count += countNames(child);
-        }
-        return count;
+    /** A mapper may leave these out. */
+    static boolean isEmpty(final @Nullable Object tree) {
+        return tree == null
+                || (isScalar(tree)
+                        ? NULL.equals(tree) || "".equals(tree)
+                        : childrenOf(tree).isEmpty());
     }
 
-    static boolean isScalar(final Object tree) {
+    /** The same for all ways to write a number. */
+    static Object valueOf(final @Nullable Object tree) {
+        return tree instanceof Literal literal ? literal.value() : Objects.requireNonNullElse(tree, NULL);
+    }
+
+    static boolean isScalar(final @Nullable Object tree) {
         return tree instanceof String || tree instanceof Literal;
     }
 
@@ -144,7 +177,7 @@ final class Json {
         } else if (tree instanceof List<?> list) {
             list.forEach(element -> count(element, parent, leaves));
         } else if (!NULL.equals(tree)) {
-            leaves.merge(new Leaf(parent, tree instanceof Literal literal ? literal.value() : tree), 1, Integer::sum);
+            leaves.merge(new Leaf(parent, valueOf(tree)), 1, Integer::sum);
         }
     }
 }

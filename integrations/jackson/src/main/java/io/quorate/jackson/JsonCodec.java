@@ -1,6 +1,7 @@
 package io.quorate.jackson;
 
 import io.quorate.Codec;
+import io.quorate.call.internal.CheckingCodec;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.Outcome;
 import io.quorate.error.RedactedException;
@@ -19,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class JsonCodec<V> implements Codec<V> {
+final class JsonCodec<V> implements Codec<V>, CheckingCodec<V> {
 
     private static final String UPDATE_ADVICE =
-            ": update it with a class that knows all stored properties, or put the whole value to drop them";
+            ": update it with a class that knows all that is stored, or give the class @JsonAnySetter with @JsonAnyGetter to carry"
+                    + " unknown properties along, or @JsonIgnoreProperties(\"name\") to let one go";
 
     private final Mapping<V> mapping;
     private final StoredClasses classes;
@@ -38,6 +40,10 @@ final class JsonCodec<V> implements Codec<V> {
 
     @Override
     public byte[] encode(final V value) {
+        return checked(value).bytes();
+    }
+
+    private Encoded<V> checked(final V value) {
         Objects.requireNonNull(value, "value");
         final byte[] json;
         try {
@@ -46,16 +52,18 @@ final class JsonCodec<V> implements Codec<V> {
             throw refusal(
                     value, subjectOf(e) + " cannot be written as JSON: give its class getters or a serializer", e);
         }
+        final V back;
         final Difference loss;
         try {
-            loss = roundTrip.lossOf(value, json, mapping.read(json));
+            back = mapping.read(json);
+            loss = roundTrip.lossOf(value, json, back);
         } catch (final Exception e) {
             throw refusal(value, whyUnreadable(value, e), e);
         }
         if (loss != null) {
             throw refusal(value, subjectOf(loss.path()) + " " + loss.problem(), null);
         }
-        return json;
+        return new Encoded<>(json, back);
     }
 
     @Override
@@ -69,13 +77,16 @@ final class JsonCodec<V> implements Codec<V> {
 
     @Override
     public byte[] encodeUpdate(final byte[] stored, final V value) {
-        final byte[] json = encode(value);
+        return encodeChecked(stored, value).bytes();
+    }
+
+    @Override
+    public Encoded<V> encodeChecked(final byte @Nullable [] stored, final V value) {
+        final Encoded<V> next = checked(value);
         try {
-            return updates.merged(stored, value, json);
-        } catch (final UnknownPlaceException e) {
-            final List<String> path =
-                    e.names().stream().filter(classes::isProperty).toList();
-            throw refusal(value, subjectOf(path) + " " + e.getMessage() + UPDATE_ADVICE, null);
+            return stored == null ? next : updates.merged(stored, value, next);
+        } catch (final UnsafeUpdateException e) {
+            throw refusal(value, subjectOf(e.path()) + " " + e.getMessage() + UPDATE_ADVICE, null);
         } catch (final Exception e) {
             throw refusal(value, subjectOf(e) + " cannot be merged with the stored value" + UPDATE_ADVICE, e);
         }

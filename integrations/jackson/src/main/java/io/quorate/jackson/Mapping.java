@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.reflect.Member;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,27 @@ interface Mapping<V> {
     /** One step of the path to an error: the object or class that Jackson was in, and the property or key there. */
     record Step(@Nullable Object from, @Nullable String name) {}
 
+    /**
+     * A value as it is written.
+     *
+     * @param owners for the JSON pointer of each object, what that was written from
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Layout(byte[] json, Map<String, Object> owners, boolean hasObjectIds) {}
+
+    /**
+     * The names that a class reads.
+     *
+     * @param aliases for each property that it reads, the further names
+     * @param ignored those in its {@code @JsonIgnoreProperties}
+     */
+    record ReadNames(Map<String, List<String>> aliases, Set<String> ignored) {}
+
     byte[] write(V value) throws IOException;
+
+    Layout layoutOf(V value) throws IOException;
+
+    ReadNames namesReadBy(Class<?> type);
 
     V read(byte[] json) throws IOException;
 

@@ -1,6 +1,8 @@
 package io.quorate.jackson;
 
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +16,7 @@ final class StoredClasses {
 
     private final Mapping<?> mapping;
     private final Map<Class<?>, StoredClass> known = new ConcurrentHashMap<>();
+    private final Map<Class<?>, ClassNames> names = new ConcurrentHashMap<>();
     private final Set<String> properties = ConcurrentHashMap.newKeySet();
 
     StoredClasses(final Mapping<?> mapping) {
@@ -36,20 +39,28 @@ final class StoredClasses {
         }
     }
 
-    /** Whether the name belongs only to getters that show no state of their own. */
-    boolean isDerived(final String name) {
-        boolean isDerived = false;
-        for (final StoredClass stored : known.values()) {
-            for (final StoredClass.Property property : stored.properties()) {
-                if (property.name().equals(name)) {
-                    if (property.field() != null || !stored.hidden().isEmpty()) {
-                        return false;
-                    }
-                    isDerived = true;
-                }
+    /** The names of the class that an object was written from. */
+    ClassNames namesOf(final Json.Fields fields) {
+        final Object owner = fields.owner();
+        return owner == null ? ClassNames.NONE : names.computeIfAbsent(owner.getClass(), this::inspectNames);
+    }
+
+    private ClassNames inspectNames(final Class<?> type) {
+        if (!get(type).isBean()) {
+            return ClassNames.NONE;
+        }
+        final Mapping.ReadNames read = mapping.namesReadBy(type);
+        final Set<String> written = new HashSet<>();
+        final Set<String> derived = new HashSet<>();
+        for (final StoredClass.Property property : get(type).properties()) {
+            written.add(property.name());
+            if (property.field() == null && !read.aliases().containsKey(property.name())) {
+                derived.add(property.name());
             }
         }
-        return isDerived;
+        final Map<String, String> ownNames = new HashMap<>();
+        read.aliases().forEach((name, aliases) -> aliases.forEach(alias -> ownNames.put(alias, name)));
+        return new ClassNames(written, derived, ownNames, read.ignored());
     }
 
     /** Other names in JSON are keys of maps. Those are users' data, which no message may show. */

@@ -1,307 +1,159 @@
 package io.quorate.jackson;
 
+import io.quorate.jackson.Json.Fields;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries what a reader has skipped over to the result of an update.
+ * Applies an update to the stored JSON, by the rules of {@code docs/json.md}. JSON has no identity, so nobody can tell a changed object from another one in
+ * its place. Therefore what a class does not know stays only in parts that are unchanged, and in the root.
  *
- * <p>An object under a name keeps what was skipped there. An element of a list has no name, so it is known only by being unchanged. A changed element looks
- * just like another one in its place, which must not get the skipped properties of the first.
+ * <p>A null stands for a property that is absent.
  */
 final class UpdateMerge {
 
-    static final String PROBLEM =
-            "has a changed element with stored properties that its class skips, and their place cannot be told";
+    private static final String CHANGED =
+            "has changed, but is stored with properties, elements or constants that its class does not read";
+    private static final String COPIED =
+            "equals a part that is stored with more than its class reads, and may be a copy of it";
 
-    /** A part of the base that has left its place. {@code list} is the list that has lost it or one of its owners, if any has. */
-    private record Gone(
-            Object base,
-            Object kept,
-            List<String> path,
-            @Nullable Object list) {}
+    private final StoredClasses classes;
+    private final Reading reading;
+    private final Object root;
+    private final boolean writesDefaults;
+    private final Set<Object> incomplete = new HashSet<>();
+    private final List<String> path = new ArrayList<>();
 
-    private final List<Gone> gone = new ArrayList<>();
-    private final Map<Object, List<Gone>> goneByValue = new HashMap<>();
-    private final List<Runnable> arrivals = new ArrayList<>();
-    private final Set<Object> listsWithNewObjects = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Set<Set<String>> namesOfNewObjects = new HashSet<>();
-    private final Set<Object> placed = Collections.newSetFromMap(new IdentityHashMap<>());
-    /** How much more often an object is an element than before. */
-    private final Map<Object, Integer> joinedLists = new HashMap<>();
-
-    private final List<Runnable> undoings = new ArrayList<>();
-    private final List<Object> root = new ArrayList<>();
-    private final Object wholeBase;
-    private final Object wholeKept;
-    private final FleetingNames fleeting;
-
-    /** {@code kept} is {@code base} with what {@link SkippedProperties} has added. */
-    UpdateMerge(final Object base, final Object kept, final FleetingNames fleeting) {
-        this.wholeBase = base;
-        this.wholeKept = kept;
-        this.fleeting = fleeting;
+    /** {@code root} is the object that the base was written from. {@code writesDefaults}: a changed object gets the properties that it was stored without. */
+    UpdateMerge(final StoredClasses classes, final Reading reading, final Object root, final boolean writesDefaults) {
+        this.classes = classes;
+        this.reading = reading;
+        this.root = root;
+        this.writesDefaults = writesDefaults;
     }
 
-    /** Changes {@code next}, and returns the result. Call it once. */
-    Object into(final Object next) {
-        root.add(next);
-        countElements(wholeBase, -1);
-        countElements(next, 1);
-        merge(wholeBase, wholeKept, next, List.of(), result -> root.set(0, result));
-        // Only now is it known what may have moved, also between lists.
-        arrivals.forEach(Runnable::run);
-        refuseIfUnplaced();
-        return result();
+    Object of(final Object stored, final Object base, final Object next) {
+        reading.addIncomplete(stored, base, incomplete);
+        if (base instanceof Fields to && stored instanceof Fields from && next instanceof Fields changed) {
+            return mergeFields(from, to, changed, true);
+        }
+        // Jackson may write a value behind the name of its type.
+        if (stored instanceof List<?> from
+                && base instanceof List<?> to
+                && next instanceof List<?> changed
+                && List.of(2, 2, 2).equals(List.of(from.size(), to.size(), changed.size()))
+                && isRoot(to.get(1))) {
+            return List.of(
+                    mergePart(from.get(0), to.get(0), changed.get(0)),
+                    mergePart(from.get(1), to.get(1), changed.get(1)));
+        }
+        return mergePart(stored, base, next);
     }
 
-    Object result() {
-        return root.get(0);
+    @SuppressWarnings("ReferenceEquality") // an equal object may be a part of the value
+    private boolean isRoot(final Object base) {
+        return base instanceof Fields fields && fields.owner() == root;
     }
 
-    /**
-     * Puts the base's elements back where they were known only apart from fleeting values. They were unchanged if the result still reads the same.
-     *
-     * @return whether there were any
-     */
-    boolean undoFleetingChanges() {
-        undoings.forEach(Runnable::run);
-        return !undoings.isEmpty();
+    private Object mergePart(final @Nullable Object stored, final @Nullable Object base, final Object next) {
+        final boolean isEqual = next.equals(base);
+        // The order of a map's keys may be what has changed.
+        if (stored != null && isEqual && next.toString().equals(String.valueOf(base))) {
+            return stored;
+        }
+        if (stored instanceof Fields from && base instanceof Fields to && next instanceof Fields changed) {
+            require(isEqual || !incomplete.contains(next), incomplete.contains(base) ? CHANGED : COPIED);
+            return mergeFields(from, to, changed, isRoot(base));
+        }
+        if (stored instanceof List<?> from && base instanceof List<?> to && next instanceof List<?> changed) {
+            require(isEqual || !incomplete.contains(next), incomplete.contains(base) ? CHANGED : COPIED);
+            return mergeLists(from, to, changed);
+        }
+        requireReplaceable(stored, base);
+        requireNoCopy(next);
+        return next;
     }
 
-    private void countElements(final Object tree, final int step) {
-        for (final Object child : Json.childrenOf(tree)) {
-            if (tree instanceof List<?> list && child instanceof Json.Fields && !isTypeWrapper(list)) {
-                joinedLists.merge(child, step, Integer::sum);
+    private Fields mergeFields(final Fields stored, final Fields base, final Fields next, final boolean isRoot) {
+        final ClassNames names = classes.namesOf(base);
+        final Map<String, String> storedNames = new HashMap<>();
+        final Fields merged = new Fields(null);
+        for (final String storedName : stored.keySet()) {
+            final String name = names.ownNameOf(storedName);
+            require(isRoot || names.knows(name, base), CHANGED);
+            if (!names.isDropped(name)) {
+                storedNames.put(name, storedName);
             }
-            countElements(child, step);
-        }
-    }
-
-    @SuppressWarnings("unchecked") // the lists of a tree hold any part
-    private void merge(
-            final Object base,
-            final Object kept,
-            final Object next,
-            final List<String> path,
-            final Consumer<Object> place) {
-        if (base.equals(next)) {
-            place.accept(kept);
-        } else if (base instanceof Json.Fields from && next instanceof Json.Fields to && !hasLeftAList(to, path)) {
-            noteChange(from, kept, to, path);
-            mergeFields(from, (Json.Fields) kept, to, path);
-        } else if (base instanceof List<?> from && next instanceof List<?> to) {
-            mergeLists(from, (List<?>) kept, (List<Object>) to, path);
-        } else {
-            if (!(base instanceof Json.Literal)) {
-                leave(base, kept, path, null);
-            }
-            arrivals.add(() -> arrive(next, path, place));
-        }
-    }
-
-    private boolean hasLeftAList(final Json.Fields next, final List<String> path) {
-        return !path.isEmpty() && joinedLists.getOrDefault(next, 0) < 0;
-    }
-
-    /** An object under a name may have been replaced instead of changed. That matters if a list is part of the exchange. */
-    private void noteChange(
-            final Json.Fields base, final Object kept, final Json.Fields next, final List<String> path) {
-        if (path.isEmpty()) {
-            return;
-        }
-        if (joinedLists.getOrDefault(base, 0) > 0 && Json.countNames(kept) > Json.countNames(base)) {
-            throw new UnknownPlaceException(path, PROBLEM);
-        }
-        if (next.entrySet().stream()
-                .anyMatch(field -> Json.isScalar(field.getValue())
-                        && !fleeting.contains(field.getKey())
-                        && !field.getValue().equals(base.get(field.getKey())))) {
-            namesOfNewObjects.add(Set.copyOf(next.keySet()));
-        }
-    }
-
-    private void mergeFields(
-            final Json.Fields base, final Json.Fields kept, final Json.Fields next, final List<String> path) {
-        for (final Map.Entry<String, Object> field : List.copyOf(next.entrySet())) {
-            final String name = field.getKey();
-            final Object before = base.get(name);
-            if (before == null) {
-                arrivals.add(() -> arrive(field.getValue(), below(path, name), field::setValue));
-            } else {
-                merge(before, kept.getOrDefault(name, before), field.getValue(), below(path, name), field::setValue);
+            // The class has not seen it, or leaves it out as it is.
+            if (!names.isDropped(name) && !base.containsKey(name) && !next.containsKey(name)) {
+                merged.put(storedName, stored.get(storedName));
             }
         }
-        kept.forEach((name, value) -> {
-            final Object before = base.get(name);
-            if (before == null) {
-                next.putIfAbsent(name, value);
-            } else if (!next.containsKey(name)) {
-                leave(before, value, below(path, name), null);
+        final Set<String> all = new LinkedHashSet<>(next.keySet());
+        all.addAll(base.keySet());
+        for (final String name : all) {
+            final Object before = storedNames.containsKey(name) ? stored.get(storedNames.get(name)) : null;
+            final Object after = next.get(name);
+            final int depth = path.size();
+            if (names.written().contains(name)) {
+                path.add(name);
             }
-        });
+            if (after == null) {
+                requireReplaceable(before, base.get(name));
+            } else if (after.equals(base.get(name)) && before != null) {
+                merged.put(storedNames.getOrDefault(name, name), mergePart(before, base.get(name), after));
+            } else if (!after.equals(base.get(name)) || writesDefaults) {
+                merged.put(name, mergePart(before, base.get(name), after));
+            }
+            path.subList(depth, path.size()).clear();
+        }
+        return names.written().isEmpty() ? merged : merged.inOrderOf(stored);
     }
 
-    private void mergeLists(final List<?> base, final List<?> kept, final List<Object> next, final List<String> path) {
-        if (isTypeWrapper(base) && isTypeWrapper(next) && base.get(0).equals(next.get(0))) {
-            merge(base.get(1), kept.get(1), next.get(1), path, result -> next.set(1, result));
-            return;
+    private List<Object> mergeLists(final List<?> stored, final List<?> base, final List<?> next) {
+        final @Nullable Object[] elements = reading.storedElementsOf(stored, base);
+        if (elements == null) {
+            throw new UnsafeUpdateException(path, CHANGED);
         }
-        final Map<Object, List<Object>> twins = new HashMap<>();
-        final Map<Object, Deque<Object>> left = new HashMap<>();
+        final Map<Object, Deque<Integer>> left = new HashMap<>();
         for (int i = 0; i < base.size(); i++) {
-            twins.computeIfAbsent(base.get(i), element -> new ArrayList<>()).add(kept.get(i));
+            left.computeIfAbsent(base.get(i), element -> new ArrayDeque<>()).add(i);
         }
-        twins.forEach((element, forms) -> left.put(element, new ArrayDeque<>(forms)));
-        final List<Integer> unmatched = new ArrayList<>();
-        for (int i = 0; i < next.size(); i++) {
-            final Deque<Object> forms = left.get(next.get(i));
-            if (forms != null && !forms.isEmpty()) {
-                next.set(i, forms.remove());
-            } else {
-                unmatched.add(i);
-            }
+        final List<Object> merged = new ArrayList<>();
+        for (final Object element : next) {
+            final Deque<Integer> equals = left.get(element);
+            final Integer index = equals == null ? null : equals.poll();
+            merged.add(
+                    index == null
+                            ? mergePart(null, null, element)
+                            : mergePart(elements[index], base.get(index), element));
         }
-        for (final int index : mergeRewritten(left, next, unmatched, path)) {
-            arrivals.add(() -> {
-                if (!arrive(next.get(index), path, result -> next.set(index, result))) {
-                    listsWithNewObjects.add(base);
-                }
-            });
+        // An element that has gone may have been changed, or moved elsewhere.
+        left.forEach((element, indexes) -> require(indexes.isEmpty() || !incomplete.contains(element), CHANGED));
+        return merged;
+    }
+
+    /** A scalar is replaced on purpose. */
+    private void requireReplaceable(final @Nullable Object stored, final @Nullable Object base) {
+        require(stored == null || Json.isScalar(stored) || reading.isWhole(stored, base), CHANGED);
+    }
+
+    private void requireNoCopy(final Object next) {
+        require(!incomplete.contains(next), COPIED);
+        Json.childrenOf(next).forEach(this::requireNoCopy);
+    }
+
+    private void require(final boolean isSafe, final String problem) {
+        if (!isSafe) {
+            throw new UnsafeUpdateException(path, problem);
         }
-        left.forEach((element, forms) -> {
-            final List<Object> all = twins.getOrDefault(element, List.of());
-            if (!forms.isEmpty() && forms.size() < all.size()) {
-                requireOneForm(all, path);
-            }
-            forms.forEach(form -> leave(element, form, path, base));
-        });
-    }
-
-    /** Two writes of an unchanged element may differ in fleeting values, and in the order of sets. Returns the indexes that are still unmatched. */
-    private List<Integer> mergeRewritten(
-            final Map<Object, Deque<Object>> left,
-            final List<Object> next,
-            final List<Integer> unmatched,
-            final List<String> path) {
-        final Map<Object, List<Object>> alike = new HashMap<>();
-        left.forEach((element, forms) -> forms.forEach(
-                form -> alike.computeIfAbsent(fleeting.lastingLeavesOf(element), leaves -> new ArrayList<>())
-                        .add(element)));
-        final List<Integer> rest = new ArrayList<>();
-        final Map<Object, List<Integer>> arrived =
-                unmatched.stream().collect(Collectors.groupingBy(index -> fleeting.lastingLeavesOf(next.get(index))));
-        arrived.forEach((leaves, indexes) -> {
-            final List<Object> bases = alike.getOrDefault(leaves, List.of());
-            final Deque<Object> forms = bases.size() == 1 && indexes.size() == 1 ? left.get(bases.get(0)) : null;
-            if (forms != null
-                    && bases.get(0) instanceof Json.Fields base
-                    && next.get(indexes.get(0)) instanceof Json.Fields element
-                    && Json.countNames(forms.element()) > Json.countNames(base)) {
-                mergeFields(base, (Json.Fields) forms.remove(), element, path);
-                undoings.add(() -> next.set(indexes.get(0), base));
-            } else {
-                rest.addAll(indexes);
-            }
-        });
-        return rest;
-    }
-
-    /** With {@code WRAPPER_ARRAY} and default typing, Jackson writes a value behind the name of its type. */
-    private static boolean isTypeWrapper(final List<?> list) {
-        return list.size() == 2 && list.get(0) instanceof String && !(list.get(1) instanceof String);
-    }
-
-    private void leave(final Object base, final Object kept, final List<String> path, final @Nullable Object list) {
-        final Gone part = new Gone(base, kept, path, list);
-        gone.add(part);
-        goneByValue.computeIfAbsent(keyOf(base, path), key -> new ArrayList<>()).add(part);
-        if (base instanceof Json.Fields fields && kept instanceof Json.Fields whole) {
-            fields.forEach((name, value) -> leave(value, whole.getOrDefault(name, value), below(path, name), list));
-        } else if (base instanceof List<?> elements && kept instanceof List<?> whole) {
-            for (int i = 0; i < elements.size(); i++) {
-                leave(elements.get(i), whole.get(i), path, list == null ? base : list);
-            }
-        }
-    }
-
-    /** Gives a new part what its equal has left elsewhere. Returns false if it is, or holds, an object that no equal has left. */
-    @SuppressWarnings("unchecked") // the lists of a tree hold any part
-    private boolean arrive(final Object next, final List<String> path, final Consumer<Object> place) {
-        final List<Gone> equals = goneByValue.get(keyOf(next, path));
-        if (equals != null) {
-            if (placed.add(equals)) {
-                requireOneForm(equals.stream().map(Gone::kept).toList(), path);
-                equals.forEach(part -> markPlaced(part.kept()));
-            }
-            place.accept(equals.get(0).kept());
-            return true;
-        }
-        if (next instanceof Json.Fields fields) {
-            namesOfNewObjects.add(fields.keySet());
-            fields.entrySet().forEach(field -> arrive(field.getValue(), below(path, field.getKey()), field::setValue));
-            return false;
-        }
-        boolean isKnown = true;
-        for (int i = 0; next instanceof List<?> elements && i < elements.size(); i++) {
-            final int index = i;
-            isKnown &= arrive(elements.get(i), path, result -> ((List<Object>) elements).set(index, result));
-        }
-        return isKnown;
-    }
-
-    /** A value that is equal by chance under another name has not moved. */
-    private static Object keyOf(final Object part, final List<String> path) {
-        return Json.isScalar(part) && !path.isEmpty() ? List.of(part, path.get(path.size() - 1)) : part;
-    }
-
-    private void markPlaced(final Object part) {
-        placed.add(part);
-        Json.childrenOf(part).forEach(this::markPlaced);
-    }
-
-    private static void requireOneForm(final List<Object> forms, final List<String> path) {
-        if (forms.size() > 1 && forms.stream().map(Json::leavesOf).distinct().count() > 1) {
-            throw new UnknownPlaceException(path, PROBLEM);
-        }
-    }
-
-    /** Without a new object that it could have become, an element was removed, and its properties go with it. */
-    private void refuseIfUnplaced() {
-        final Map<Set<String>, Boolean> hasLikeness = new HashMap<>();
-        for (final Gone part : gone) {
-            if (part.list() != null
-                    && part.base() instanceof Json.Fields base
-                    && ((Json.Fields) part.kept()).size() > base.size()
-                    && !placed.contains(part.kept())
-                    && (listsWithNewObjects.contains(part.list())
-                            || hasLikeness.computeIfAbsent(base.keySet(), this::resemblesANewObject))) {
-                throw new UnknownPlaceException(part.path(), PROBLEM);
-            }
-        }
-    }
-
-    /** The names of one class vary if it leaves nulls out. */
-    private boolean resemblesANewObject(final Set<String> names) {
-        return namesOfNewObjects.stream()
-                .anyMatch(other -> other.equals(names)
-                        || 2 * other.stream().filter(names::contains).count() > Math.min(names.size(), other.size()));
-    }
-
-    private static List<String> below(final List<String> path, final String name) {
-        final List<String> longer = new ArrayList<>(path);
-        longer.add(name);
-        return longer;
     }
 }

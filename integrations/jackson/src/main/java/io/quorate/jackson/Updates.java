@@ -1,10 +1,11 @@
 package io.quorate.jackson;
 
+import io.quorate.call.internal.CheckingCodec.Encoded;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Makes the JSON of an update: the new value, with all that its reader has not understood of the stored one. */
+/** Makes the JSON of an update: the new value, with what its class has not read of the stored one. */
 final class Updates<V> {
 
     private final Mapping<V> mapping;
@@ -17,8 +18,8 @@ final class Updates<V> {
         this.roundTrip = roundTrip;
     }
 
-    /** {@code json} is {@code value} as written. Throws an {@link UnknownPlaceException} if something stored would be lost or misplaced. */
-    byte[] merged(final byte[] stored, final V value, final byte[] json) throws IOException {
+    /** {@code next} is {@code value} as a put would store it. Throws an {@link UnsafeUpdateException} if something stored could be lost or misplaced. */
+    Encoded<V> merged(final byte[] stored, final V value, final Encoded<V> next) throws IOException {
         // The function may have changed the object that it was given.
         final V before = mapping.read(stored);
         final byte[] understood;
@@ -26,57 +27,42 @@ final class Updates<V> {
             understood = mapping.write(before);
         } catch (final IOException | RuntimeException e) {
             // A derived getter may fail until the update has filled a new property.
-            if (skipsAnything(stored, json)) {
+            final Object result = Json.parse(mapping.layoutOf(value));
+            if (!new Reading(classes, result, result).isWhole(Json.parse(stored), result)) {
                 throw e;
             }
-            return json;
+            return next;
         }
         if (Arrays.equals(understood, stored)) {
-            return json;
+            return next;
         }
-        final Object base = Json.parse(understood);
-        final FleetingNames fleeting =
-                new FleetingNames(classes, base, Json.parse(mapping.write(mapping.read(stored))));
-        final SkippedProperties skipped = skipped(stored, understood, base, fleeting);
-        // Stored forms do not fit the new value if a class converts old values as it reads them.
-        for (final SkippedProperties.Forms forms : SkippedProperties.Forms.values()) {
-            final Object kept = skipped.addedToBase(forms);
-            if (kept.equals(base)) {
-                return json;
+        if (Arrays.equals(understood, next.bytes())) {
+            return new Encoded<>(stored, before);
+        }
+        final Mapping.Layout layout = mapping.layoutOf(before);
+        final Object base = Json.parse(layout);
+        final Object storedTree = Json.parse(stored);
+        final Reading reading =
+                new Reading(classes, base, Arrays.equals(understood, layout.json()) ? base : Json.parse(understood));
+        // What the class does not know may refer to an object that the update removes, or numbers anew.
+        if (layout.hasObjectIds() || mapping.layoutOf(value).hasObjectIds()) {
+            if (!reading.isWhole(storedTree, base)) {
+                throw new UnsafeUpdateException(
+                        List.of(), "has object IDs, and is stored with more than its class reads");
             }
-            final UpdateMerge merge = new UpdateMerge(base, kept, fleeting);
-            final byte[] merged = Json.write(merge.into(Json.parse(json)));
-            if (isSame(value, json, merged)) {
-                if (merge.undoFleetingChanges() && !isSame(value, json, Json.write(merge.result()))) {
-                    throw new UnknownPlaceException(List.of(), UpdateMerge.PROBLEM);
-                }
-                return merged;
+            return next;
+        }
+        final Object nextTree = Json.parse(next.bytes());
+        // A default may depend on a property that has changed. Only then is it written.
+        for (final boolean writesDefaults : List.of(false, true)) {
+            final byte[] merged = Json.write(
+                    new UpdateMerge(classes, reading, before, writesDefaults).of(storedTree, base, nextTree));
+            final V back = mapping.read(merged);
+            if (roundTrip.lossOf(value, next.bytes(), back) == null) {
+                return new Encoded<>(merged, back);
             }
         }
-        throw new UnknownPlaceException(List.of(), "would be changed by the stored properties that its class skips");
-    }
-
-    private boolean skipsAnything(final byte[] stored, final byte[] json) throws IOException {
-        final Object next = Json.parse(json);
-        final Object kept = skipped(stored, json, next, new FleetingNames(classes, next, next))
-                .addedToBase(SkippedProperties.Forms.OF_NUMBERS);
-        return Json.countNames(kept) > Json.countNames(next);
-    }
-
-    private SkippedProperties skipped(
-            final byte[] stored, final byte[] written, final Object base, final FleetingNames fleeting)
-            throws IOException {
-        final V value = mapping.read(written);
-        final byte[] json = mapping.write(value);
-        return new SkippedProperties(
-                Json.parse(stored), base, probe -> isSame(value, json, probe), classes::isProperty, fleeting);
-    }
-
-    private boolean isSame(final V value, final byte[] json, final byte[] other) {
-        try {
-            return roundTrip.lossOf(value, json, mapping.read(other)) == null;
-        } catch (final Exception e) {
-            return false;
-        }
+        throw new UnsafeUpdateException(
+                List.of(), "would be read differently beside the stored properties that the update keeps");
     }
 }

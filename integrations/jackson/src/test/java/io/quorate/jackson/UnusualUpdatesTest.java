@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import io.quorate.Codec;
 import io.quorate.error.ValidationException;
 import java.io.IOException;
@@ -62,7 +64,6 @@ class UnusualUpdatesTest {
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public static class Job {
         public String id;
-        public String doneBy;
         public Secret secret;
         public Set<Tag> tags;
     }
@@ -81,7 +82,11 @@ class UnusualUpdatesTest {
 
     public record Book(@JsonAlias("title") String name) {}
 
-    public record Author(String name) {}
+    public record Author(String name, String shown) {
+        public Author {
+            shown = shown == null ? name : shown;
+        }
+    }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type", defaultImpl = Other.class)
     @JsonSubTypes(@JsonSubTypes.Type(value = Other.class, name = "other"))
@@ -116,9 +121,12 @@ class UnusualUpdatesTest {
     public static class Office {
         public Integer n;
         public Status status;
-        public Job current;
+        public Set<Status> states;
         public List<Job> queue;
-        public List<Job> done;
+
+        @JsonIdentityInfo(generator = ObjectIdGenerators.IntSequenceGenerator.class)
+        public List<Tag> numbered;
+
         public List<Loan> loans;
         public Book book;
         public Author author;
@@ -165,44 +173,51 @@ class UnusualUpdatesTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldWriteTheNewFormWhenTheStoredOneWouldChangeTheValue(final Mappers mapper) throws IOException {
+    void shouldKeepAPartWhenItsReaderLosesElementsOrConvertsThem(final Mappers mapper) throws IOException {
+        final String stored = "'states':['OPEN','LOCKED','GONE'],'point':[1,2,3],'price':{'unit':'cents','amount':500}";
+        checkBeside(mapper, stored, stored);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldChangeAnElementWhenOnlyDerivedOrEncryptedPropertiesAreStoredDifferently(final Mappers mapper)
+            throws IOException {
         check(
                 mapper,
-                "{'price':{'unit':'cents','amount':500,'new':1}}",
-                office -> office.price = new Price("whole", 7),
-                "{'price':{'unit':'whole','amount':7,'new':1}}");
-    }
+                "{'loans':[{'due':5,'daysLeft':9,'hoursLeft':216}]}",
+                office -> office.loans.get(0).due = 2,
+                "{'loans':[{'due':2,'daysLeft':1,'hoursLeft':24}]}");
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldKeepEachElementsOwnWhenDerivedPropertiesHaveShifted(final Mappers mapper) throws IOException {
-        final String loan = "{'due':%d,'daysLeft':%d,'hoursLeft':%d,'mark':%1$d}";
-        checkBeside(
-                mapper,
-                "'loans':" + listOf(20, i -> loan.formatted(i, i, 24 * i)),
-                "'loans':" + listOf(20, i -> loan.formatted(i, i - 1, 24 * (i - 1))));
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void shouldKnowAnUnchangedElementWhenEachWriteOfItDiffers(final Mappers mapper) throws IOException {
         final String tags = listOf(10, i -> "{'name':'t" + i + "'}");
-        final String stored = "{'queue':[{'id':'a','secret':'0:4111','tags':" + tags + ",'mark':'a'}]}";
+        final String stored = "{'queue':[{'id':'a','secret':'0:4111','tags':" + tags + "}],'new':1}";
+        final Json.Fields result = update(mapper, stored, office -> office.queue.get(0).id = "b");
+        assertEquals("b", ((Json.Fields) ((List<?>) result.get("queue")).get(0)).get("id"));
+        assertTrue(result.containsKey("new"));
+    }
 
-        final List<?> queue =
-                (List<?>) update(mapper, stored, office -> office.n = 1).get("queue");
+    @ParameterizedTest
+    @EnumSource
+    void shouldWriteADefaultOnlyWhenItWouldOtherwiseChange(final Mappers mapper) throws IOException {
+        checkBeside(mapper, "'author':{'name':'a'}", "'author':{'name':'a'}");
+        check(
+                mapper,
+                "{'author':{'name':'a'}}",
+                office -> office.author = new Author("b", "a"),
+                "{'author':{'name':'b','shown':'a'}}");
+    }
 
-        assertEquals("a", ((Json.Fields) queue.get(0)).get("mark"));
+    @ParameterizedTest
+    @EnumSource
+    void shouldTakeAnAliasOnlyForItsOwnClassWhenAnotherDoesNotKnowThatName(final Mappers mapper) throws IOException {
+        final String stored = "{'book':{'title':'b'},'author':{'name':'a','title':'Dr'}}";
+        check(
+                mapper,
+                stored,
+                office -> office.book = new Book("c"),
+                "{'book':{'name':'c'},'author':{'name':'a','title':'Dr'}}");
         assertThrows(
                 ValidationException.class,
-                () -> update(mapper, stored, office -> office.queue.get(0).secret = new Secret("5500")));
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void shouldTellClassesApartWhenTheyWriteTheSameNames(final Mappers mapper) throws IOException {
-        final String author = ",'author':{'name':'a','title':'Dr'}";
-        checkBeside(mapper, "'book':{'title':'b'}" + author, "'book':{'name':'b'}" + author);
+                () -> update(mapper, stored, office -> office.author = new Author("c", "c")));
     }
 
     @ParameterizedTest
@@ -213,47 +228,30 @@ class UnusualUpdatesTest {
         assertThrows(ValidationException.class, () -> update(mapper, "{'user':{'new':1}}", fill));
     }
 
-    private static final String JOBS = "{'current':{'id':'a','mark':'a'},'queue':[{'id':'b','mark':'b'}],'done':[]}";
-
     @ParameterizedTest
     @EnumSource
-    void shouldMoveSkippedPropertiesWhenAnElementTakesAName(final Mappers mapper) throws IOException {
+    void shouldNumberObjectsAnewWhenTheValueIsWhole(final Mappers mapper) throws IOException {
         check(
                 mapper,
-                JOBS,
-                office -> {
-                    office.done.add(office.current);
-                    office.current = office.queue.remove(0);
-                },
-                "{'current':{'id':'b','mark':'b'},'queue':[],'done':[{'id':'a','mark':'a'}]}");
+                "{'numbered':[{'@id':1,'name':'a'}, {'@id':2,'name':'b'}]}",
+                office -> office.numbered.remove(0),
+                "{'numbered':[{'@id':1,'name':'b'}]}");
     }
 
     @ParameterizedTest
     @EnumSource
-    void shouldRefuseWhenSkippedPropertiesCouldBeLostOrMisplaced(final Mappers mapper) {
+    void shouldRefuseWhenWhatTheClassDoesNotReadCouldBeLostOrMisplaced(final Mappers mapper) {
         final Map<String, Consumer<Office>> updates = Map.of(
-                JOBS,
-                office -> {
-                    office.done.add(office.current);
-                    office.current = new Job();
-                },
-                JOBS + " ",
-                office -> {
-                    office.done.add(office.queue.remove(0));
-                    office.done.get(0).doneBy = "me";
-                },
-                JOBS + "  ",
-                office -> {
-                    office.current = office.queue.remove(0);
-                    office.current.doneBy = "me";
-                },
-                "{'point':[1,2,3]}",
-                office -> office.n = 1);
+                "{'point':[1,2,3]}", office -> office.point.x = 5,
+                "{'states':['LOCKED']}", office -> office.states.add(Status.OPEN),
+                "{'price':{'unit':'cents','amount':500}}", office -> office.price = new Price("whole", 7),
+                "{'queue':[{'id':'a','secret':'0:4111','mark':1}]}",
+                        office -> office.queue.get(0).secret = new Secret("5500"),
+                "{'numbered':[{'@id':1,'name':'a'},{'@id':2,'name':'b'}],'lead':2}",
+                        office -> office.numbered.remove(0),
+                "{'numbered':[],'lead':{'@id':1,'name':'a'}}", office -> office.numbered.add(new Tag()));
 
-        updates.forEach((stored, change) -> {
-            final String refusal = assertThrows(ValidationException.class, () -> update(mapper, stored, change), stored)
-                    .getMessage();
-            assertTrue(refusal.endsWith("put the whole value to drop them"), refusal);
-        });
+        updates.forEach((stored, change) ->
+                assertThrows(ValidationException.class, () -> update(mapper, stored, change), stored));
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -16,12 +18,11 @@ import io.quorate.QuorateClient;
 import io.quorate.error.Outcome;
 import io.quorate.error.ValidationException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -59,10 +60,6 @@ class UpdatesTest {
         public Set<Item> wishes;
         public Map<String, Item> byName;
         public Map<String, Object> free;
-
-        public void setCents(final long cents) {
-            balance = cents / 100;
-        }
     }
 
     private static byte[] bytes(final String json) {
@@ -92,13 +89,12 @@ class UpdatesTest {
         check(mapper, "{'balance':1," + rest, cart -> cart.balance++, "{'balance':2," + rest);
         check(
                 mapper,
-                "{'best':{'sku':'a','price':1.50,'gift':true},'method':['card',{'year':1,'bank':'b'}],'rate':0.50}",
+                "{'best':{'sku':'a','price':1.50},'rate':0.50,'new':1}",
                 cart -> {
                     cart.best = new Item("b", 1.5);
-                    cart.method = new Card(2);
                     cart.rate = 0.75;
                 },
-                "{'best':{'sku':'b','price':1.50,'gift':true},'method':['card',{'year':2,'bank':'b'}],'rate':0.75}");
+                "{'best':{'sku':'b','price':1.50},'rate':0.75,'new':1}");
     }
 
     @ParameterizedTest
@@ -106,15 +102,37 @@ class UpdatesTest {
     void shouldNotBringAPropertyBackWhenItWasReadOrCleared(final Mappers mapper) throws IOException {
         check(mapper, "{'credit':5,'new':1}", cart -> cart.balance = null, "{'new':1}");
         check(mapper, "{'credit':null,'new':1}", cart -> cart.balance = 6L, "{'balance':6,'new':1}");
-        check(mapper, "{'cents':500,'new':1}", cart -> cart.balance++, "{'balance':6,'new':1}");
-        check(mapper, "{'best':{'sku':'a','price':1,'gift':true},'new':1}", cart -> cart.best = null, "{'new':1}");
-        check(mapper, "{'note':{'old':'a','new':1}}", cart -> {}, "{'note':{'text':'a','new':1}}");
+        check(mapper, "{'best':{'sku':'a','cost':1},'new':1}", cart -> cart.best = null, "{'new':1}");
         check(mapper, "{'free':{'a':1,'b':2},'new':1}", cart -> cart.free.remove("a"), "{'free':{'b':2},'new':1}");
-        check(
-                mapper,
-                "{'top':{'sku':'a','cost':1.10,'gift':true}}",
-                cart -> cart.balance = 1L,
-                "{'balance':1,'best':{'sku':'a','price':1.10,'gift':true}}");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepAnAliasUntilItsPropertyChanges(final Mappers mapper) throws IOException {
+        final String stored = "{'credit':1,'top':{'sku':'a','cost':1.10}}";
+        check(mapper, stored, cart -> cart.balance++, "{'balance':2,'top':{'sku':'a','cost':1.10}}");
+        check(mapper, stored, cart -> cart.best = new Item("a", 2), "{'credit':1,'best':{'sku':'a','price':2.0}}");
+        check(mapper, "{'note':{'old':'a'}}", cart -> cart.note = new Note("b"), "{'note':{'text':'b'}}");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepTheRootsUnknownNamesWhenItIsWrittenBehindItsType(final Mappers mapper) {
+        assertEquals(
+                "[\"card\",{\"year\":2,\"bank\":\"b\"}]",
+                Codec.TEXT.decode(
+                        mapper.of(Method.class).encodeUpdate(bytes("['card',{'year':1,'bank':'b'}]"), new Card(2))));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldStoreTheNewOrderWhenOnlyThatOfAMapChanges(final Mappers mapper) {
+        final byte[] json =
+                update(mapper, "{'free':{'a':1,'b':2},'new':1}", cart -> cart.free.put("a", cart.free.remove("a")));
+
+        assertEquals(
+                List.of("b", "a"),
+                List.copyOf(mapper.of(Cart.class).decode(json).free.keySet()));
     }
 
     private static String item(final int id) {
@@ -123,90 +141,83 @@ class UpdatesTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldKeepThePropertiesOfElementsWhenTheyMove(final Mappers mapper) throws IOException {
-        final long seed = Long.getLong("quorate.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        final Random random = new Random(seed);
-        for (int round = 0; round < 100; round++) {
-            final List<Integer> ids = IntStream.range(0, 12).boxed().collect(Collectors.toCollection(ArrayList::new));
-            Collections.shuffle(ids, random);
-            final String stored = "{'items':"
-                    + ids.subList(0, 4).stream().map(UpdatesTest::item).toList()
-                    + ",'saved':"
-                    + ids.subList(4, 6).stream().map(UpdatesTest::item).toList()
-                    + ",'wishes':"
-                    + ids.subList(6, 12).stream().map(UpdatesTest::item).toList() + "}";
-            final int count = random.nextInt(13);
-
-            final Json.Fields result = (Json.Fields) Json.parse(update(mapper, stored, cart -> {
-                final List<Item> all = new ArrayList<>(cart.items);
-                all.addAll(cart.saved);
-                all.addAll(cart.wishes);
-                Collections.shuffle(all, random);
-                cart.items = all.subList(0, count / 3);
-                cart.saved = all.subList(count / 3, count / 2);
-                cart.wishes = new HashSet<>(all.subList(count / 2, count));
-            }));
-
-            final List<?> elements = result.values().stream()
-                    .flatMap(list -> ((List<?>) list).stream())
-                    .toList();
-            assertEquals(count, elements.size(), "seed " + seed);
-            for (final Object element : elements) {
-                final String sku = (String) ((Json.Fields) element).get("sku");
-                assertEquals(Json.parse(bytes(item(Integer.parseInt(sku.substring(1))))), element, "seed " + seed);
-            }
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
     void shouldChangeAListWhenNoSkippedPropertyLosesItsPlace(final Mappers mapper) throws IOException {
         check(
                 mapper,
-                "{'items':[" + item(1) + ",{'sku':'b','price':2.000000000000000000001}]}",
+                "{'items':[" + item(1) + ",{'sku':'b','price':2.0}," + item(2) + "]}",
                 cart -> {
                     cart.items.set(1, new Item("c", 2));
+                    Collections.reverse(cart.items);
                     cart.items.add(0, new Item("d", 3));
                 },
-                "{'items':[{'sku':'d','price':3.0}," + item(1) + ",{'sku':'c','price':2.000000000000000000001}]}");
-        check(
-                mapper,
-                "{'byName':{'a':" + item(1) + "}}",
-                cart -> cart.byName.put("b", cart.byName.remove("a")),
-                "{'byName':{'b':" + item(1) + "}}");
+                "{'items':[{'sku':'d','price':3.0}," + item(2) + ",{'sku':'c','price':2.0}," + item(1) + "]}");
     }
 
     @ParameterizedTest
     @EnumSource
-    void shouldRefuseWhenThePlaceOfASkippedPropertyCannotBeTold(final Mappers mapper) {
-        final String twins = "[{'sku':'a','price':1,'mark':1},{'sku':'a','price':1,'mark':2}]";
-        final Map<String, Consumer<Cart>> updates = Map.of(
-                "{'items':[" + item(1) + "]}", cart -> cart.items.set(0, new Item("other", 1.1)),
-                "{'items':[" + item(2) + "]}",
-                        cart -> cart.saved =
-                                List.of(new Item(cart.items.remove(0).sku(), 9)),
-                "{'items':" + twins + "}", cart -> cart.items.remove(0),
-                "{'wishes':" + twins + "}", cart -> cart.balance = 1L);
+    void shouldRefuseWhenAPartThatIsNotWholeChangesMovesOrGoes(final Mappers mapper) {
+        final String stored =
+                "{'best':" + item(1) + ",'items':[" + item(2) + "],'byName':{'SECRET':" + item(3) + ",'b':" + item(4)
+                        + "},'method':['card',{'year':1,'bank':'b'}],'saved':[{'sku':'a','price':1},{'sku':'a','price':1,'mark':2}]}";
+        final List<Map.Entry<String, Consumer<Cart>>> updates = List.of(
+                Map.entry("best", cart -> cart.best = new Item("other", 1.1)),
+                Map.entry("best", cart -> cart.best = null),
+                Map.entry("method", cart -> cart.method = new Card(2)),
+                Map.entry("items", cart -> cart.items.set(0, new Item("s2", 9))),
+                Map.entry("items", cart -> cart.items.clear()),
+                Map.entry("items", cart -> cart.items.add(cart.best)),
+                Map.entry("saved", cart -> cart.saved.remove(0)),
+                Map.entry("byName", cart -> cart.byName.put("b", cart.byName.put("SECRET", cart.byName.get("b")))),
+                Map.entry("byName", cart -> cart.byName.put("c", cart.byName.remove("SECRET"))));
 
-        updates.forEach((stored, change) -> {
-            final ValidationException refusal =
-                    assertThrows(ValidationException.class, () -> update(mapper, stored, change), stored);
-            assertTrue(refusal.getMessage().endsWith("put the whole value to drop them"), refusal.getMessage());
-        });
+        for (final Map.Entry<String, Consumer<Cart>> change : updates) {
+            final String refusal = assertThrows(
+                            ValidationException.class, () -> update(mapper, stored, change.getValue()), change.getKey())
+                    .getMessage();
+            assertTrue(refusal.contains("its property \"" + change.getKey() + "\" "), refusal);
+            assertTrue(refusal.contains("@JsonAnySetter") && refusal.contains("@JsonIgnoreProperties"), refusal);
+        }
+    }
+
+    @JsonIgnoreProperties("mark")
+    public record Dropping(String sku) {}
+
+    public static class Carrying {
+        public String sku;
+
+        @JsonAnySetter
+        @JsonAnyGetter
+        final Map<String, Object> unknown = new LinkedHashMap<>();
+    }
+
+    @JsonIgnoreProperties("gone")
+    public record Cured(List<Dropping> dropping, List<Carrying> carrying) {}
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldUpdateWhenTheClassFollowsTheAdviceOfTheRefusal(final Mappers mapper) throws IOException {
+        final byte[] stored =
+                bytes("{'dropping':[{'sku':'a','mark':1}],'carrying':[{'sku':'a','mark':1}],'gone':1,'new':1}");
+        final List<Carrying> carrying = mapper.of(Cured.class).decode(stored).carrying();
+        carrying.get(0).sku = "b";
+
+        assertEquals(
+                Json.parse(bytes("{'dropping':[{'sku':'b'}],'carrying':[{'sku':'b','mark':1}],'new':1}")),
+                Json.parse(
+                        mapper.of(Cured.class).encodeUpdate(stored, new Cured(List.of(new Dropping("b")), carrying))));
     }
 
     @Test
-    void shouldReadFewTimesWhenALongListHasAliasesAndSkippedProperties() throws IOException {
-        final String elements = IntStream.range(0, 5_000)
-                .mapToObj(id -> "{'sku':'s" + id + "','cost':1.5,'mark':" + id + "}")
-                .collect(Collectors.joining(","));
+    void shouldKeepEachElementsOwnWhenALongSetHasAnotherOrderThanIsStored() throws IOException {
+        final String elements =
+                IntStream.range(0, 5_000).mapToObj(UpdatesTest::item).collect(Collectors.joining(","));
 
-        check(
-                Mappers.DEFAULT,
-                "{'items':[" + elements + "]}",
-                cart -> cart.balance = 1L,
-                "{'balance':1,'items':[" + elements.replace("cost", "price") + "]}");
+        final Json.Fields result = (Json.Fields) Json.parse(
+                update(Mappers.DEFAULT, "{'wishes':[" + elements + "]}", cart -> cart.wishes.add(new Item("new", 1))));
+
+        assertEquals(
+                new HashSet<>((List<?>) Json.parse(bytes("[" + elements + ",{'sku':'new','price':1.0}]"))),
+                new HashSet<>((List<?>) result.get("wishes")));
     }
 
     @Test
