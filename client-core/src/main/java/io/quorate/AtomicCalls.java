@@ -184,7 +184,7 @@ record AtomicCalls(
 
     CallFuture<AtomicResult> update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
         Objects.requireNonNull(function, "function");
-        return change(key, null, engine().guarded(updateBy(function), null));
+        return change(key, null, engine().guarded(updateBy(function)));
     }
 
     CallFuture<AtomicResult> updateIf(
@@ -195,7 +195,7 @@ record AtomicCalls(
         Objects.requireNonNull(function, "function");
         final Plan plan = present ->
                 condition.test(present == null ? null : present.value().clone()) ? function : null;
-        return change(key, null, engine().guarded(following(plan), null));
+        return change(key, null, engine().guarded(following(plan)));
     }
 
     CallFuture<AtomicResult> updateIf(
@@ -214,7 +214,7 @@ record AtomicCalls(
     }
 
     CallFuture<AtomicResult> updateTyped(final byte[] key, final Plan plan) {
-        return changeTyped(key, null, following(plan));
+        return changeTyped(key, null, following(plan), UnaryOperator.identity());
     }
 
     /** A replace whose value is made of the stored one. As a put does, and unlike an update, it gives the key the TTL of this view. */
@@ -224,16 +224,20 @@ record AtomicCalls(
             final Change.Edit edit = Objects.requireNonNull(following(plan).editOf(present));
             return Changes.put(Objects.requireNonNull(edit.value()), ttl).editOf(present);
         };
-        return changeTyped(key, value, Changes.ifVersion(expected, change));
+        return changeTyped(key, value, change, edit -> Changes.ifVersion(expected, edit));
     }
 
     /** A caller that blocks lends its thread to the codec. */
-    private CallFuture<AtomicResult> changeTyped(final byte[] key, final byte @Nullable [] value, final Change change) {
+    private CallFuture<AtomicResult> changeTyped(
+            final byte[] key,
+            final byte @Nullable [] value,
+            final Change change,
+            final UnaryOperator<Change> condition) {
         if (whenFull != WhenFull.WAIT) {
-            return change(key, value, engine().guarded(change, null));
+            return change(key, value, engine().guarded(change, condition, null));
         }
         final LendingFuture<AtomicResult> future = new LendingFuture<>(calls, timeoutNs());
-        return begin(key, value, engine().guarded(change, future), future, AtomicCalls::resultOf);
+        return begin(key, value, engine().guarded(change, condition, future), future, AtomicCalls::resultOf);
     }
 
     private Changes.Updating following(final Plan plan) {

@@ -25,7 +25,7 @@ public interface AtomicMap<V> extends QuorateMap<V> {
 
     /**
      * Replaces a value by a function of it, as {@link AtomicKeys#update(String, UnaryOperator)} does. The function may run several
-     * times, on a thread that the client needs: it must be quick, take no locks, and have no side effects.
+     * times, and on a thread that the client needs: it must be quick, take no locks, and have no side effects.
      *
      * @param key without the prefix
      * @param function takes the present value, or null; returns the new one, or null to delete it

@@ -11,7 +11,7 @@ import java.util.function.Function;
 /**
  * Turns values into bytes and back, for a {@link QuorateMap}. The artifact {@code quorate-jackson} has codecs for JSON.
  *
- * <p><b>Threads.</b> Implementations must be thread-safe. In {@link AtomicMap#update} they run on a thread of the client, so they must not block.
+ * <p><b>Threads.</b> Implementations must be thread-safe. In {@link AtomicMap#update} they may run on a thread of the client, so they must not block.
  *
  * @param <V> the values
  */

@@ -2,8 +2,10 @@ package io.quorate.call.internal;
 
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The future of a blocking call whose thread runs tasks for it while it waits. A task is dropped if the call has ended, or was interrupted.
@@ -43,12 +45,30 @@ public final class LendingFuture<T> extends ManagedFuture<T> implements Executor
 
     @Override
     void awaitCapacityAsNeeded() throws InterruptedException {
+        final Wait wait = new Wait();
         while (!isDone()) {
-            final Runnable task = tasks.poll(timeoutNs, TimeUnit.NANOSECONDS);
-            if (task == null) {
+            wait.task = null;
+            PoolWaits.block(wait);
+            if (wait.task == null) {
                 return;
             }
-            task.run();
+            wait.task.run();
+        }
+    }
+
+    private final class Wait implements ForkJoinPool.ManagedBlocker {
+        private @Nullable Runnable task;
+
+        @Override
+        public boolean block() throws InterruptedException {
+            task = tasks.poll(timeoutNs, TimeUnit.NANOSECONDS);
+            return true;
+        }
+
+        @Override
+        public boolean isReleasable() {
+            task = task == null ? tasks.poll() : task;
+            return task != null;
         }
     }
 }

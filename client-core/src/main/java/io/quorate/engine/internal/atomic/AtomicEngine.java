@@ -34,6 +34,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,8 +105,13 @@ public final class AtomicEngine {
     }
 
     /** Wraps a change that runs user code, for one operation. */
-    public Change guarded(final Change change, final @Nullable Executor caller) {
-        return new UserChange(change, drivers, caller);
+    public Change guarded(final Change change) {
+        return guarded(change, UnaryOperator.identity(), null);
+    }
+
+    /** The same behind a condition of the client's own. {@code caller} is the thread of a blocking call, which may run the change. */
+    public Change guarded(final Change change, final UnaryOperator<Change> condition, final @Nullable Executor caller) {
+        return new UserChange(change, condition, drivers, caller);
     }
 
     /** What the client's rate limiters know. It is made for the first one. */

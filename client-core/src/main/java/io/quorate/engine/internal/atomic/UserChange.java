@@ -6,6 +6,7 @@ import io.quorate.quorum.internal.atomic.StepAborted;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,9 @@ final class UserChange implements Change {
     private static final int LARGE_VALUE_BYTES = 4096;
 
     private final Change function;
+    /** The function behind its condition. A result is kept for equal bytes, so a condition on the version must be asked anew each time. */
+    private final Change conditional;
+
     private final KeyDrivers drivers;
     /** The thread of a caller that blocks, which takes the work on large values off the event loop. */
     private final @Nullable Executor caller;
@@ -42,8 +46,13 @@ final class UserChange implements Change {
     private volatile @Nullable Result last;
     private volatile boolean isRunning;
 
-    UserChange(final Change function, final KeyDrivers drivers, final @Nullable Executor caller) {
+    UserChange(
+            final Change function,
+            final UnaryOperator<Change> condition,
+            final KeyDrivers drivers,
+            final @Nullable Executor caller) {
         this.function = function;
+        this.conditional = condition.apply(this::keptEditOf);
         this.drivers = drivers;
         this.caller = caller;
     }
@@ -69,6 +78,10 @@ final class UserChange implements Change {
 
     @Override
     public @Nullable Edit editOf(final @Nullable Entry present) {
+        return conditional.editOf(present);
+    }
+
+    private @Nullable Edit keptEditOf(final @Nullable Entry present) {
         if (last == null || !last.isFor(present)) {
             evaluate(present);
         }
