@@ -159,6 +159,9 @@ final class Comparison {
         for (final Map.Entry<Class<?>, List<Object>> other : back.entrySet()) {
             final boolean hasGrown = other.getValue().size()
                     > before.getOrDefault(other.getKey(), List.of()).size();
+            if (hasGrown && OpaqueValues.isOpaque(kind) && !StoredClass.isOfJdk(kind)) {
+                return loss(OpaqueValues.problemOf(kind));
+            }
             if (hasGrown
                     && (UNTYPED.contains(other.getKey())
                             || OpaqueValues.isOpaque(kind)

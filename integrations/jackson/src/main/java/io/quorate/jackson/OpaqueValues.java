@@ -64,16 +64,17 @@ final class OpaqueValues {
                     TimeZone.getTimeZone(calendar.getTimeZone().toZoneId().normalized()));
             return copy;
         }
-        // A URL would resolve its host to compare itself, an AtomicBoolean has no equals, and that of XML's calendar
-        // ignores the zone.
-        return value instanceof URL || value instanceof AtomicBoolean || value instanceof XMLGregorianCalendar
-                ? value.toString()
-                : value;
+        if (value instanceof XMLGregorianCalendar xml) {
+            // Its equals ignores the zone.
+            return List.of(xml.toGregorianCalendar().toInstant(), xml.getTimezone());
+        }
+        // A URL would resolve its host to compare itself, and an AtomicBoolean has no equals.
+        return value instanceof URL || value instanceof AtomicBoolean ? value.toString() : value;
     }
 
     static String problemOf(final Class<?> type) {
         if (type == NodeText.class) {
-            return "has a JsonNode that would come back changed, as 5.00 does as 5.0: put such a number into it as text, or declare a BigDecimal";
+            return "has a JsonNode that would come back changed, as 5.00 does as 5.0: put such a number into it as text, or declare a BigDecimal, and add an object by valueToTree";
         }
         return "is a " + type.getName() + ", which would not come back as it is: "
                 + (Calendar.class.isAssignableFrom(type) || XMLGregorianCalendar.class.isAssignableFrom(type)

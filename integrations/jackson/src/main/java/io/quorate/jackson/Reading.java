@@ -99,13 +99,34 @@ final class Reading {
             stored.toArray(elements);
             return worst;
         }
+        final Map<Object, Set<Integer>> free = new HashMap<>();
+        for (int i = 0; i < base.size(); i++) {
+            free.computeIfAbsent(base.get(i), key -> new LinkedHashSet<>()).add(i);
+        }
+        final List<Object> unequal = new ArrayList<>();
+        for (final Object element : stored) {
+            final Iterator<Integer> equals =
+                    free.getOrDefault(element, Set.of()).iterator();
+            if (equals.hasNext()) {
+                elements[equals.next()] = element;
+                equals.remove();
+            } else {
+                unequal.add(element);
+            }
+        }
+        return pairUnequal(unequal, base, elements);
+    }
+
+    private Match pairUnequal(final List<?> stored, final List<?> base, final @Nullable Object[] elements) {
         final List<String> keyNames = keyNamesOf(stored, base);
         final Map<Object, Set<Integer>> free = new HashMap<>();
         for (int i = 0; i < base.size(); i++) {
-            free.computeIfAbsent(keyOf(base.get(i), keyNames), key -> new LinkedHashSet<>())
-                    .add(i);
+            if (elements[i] == null) {
+                free.computeIfAbsent(keyOf(base.get(i), keyNames), key -> new LinkedHashSet<>())
+                        .add(i);
+            }
         }
-        worst = Match.WHOLE;
+        Match worst = Match.WHOLE;
         for (int i = 0; worst != Match.DIFFERS && i < stored.size(); i++) {
             final Iterator<Integer> candidates =
                     free.getOrDefault(keyOf(stored.get(i), keyNames), Set.of()).iterator();

@@ -1,6 +1,8 @@
 package io.quorate.jackson;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -54,13 +56,23 @@ final class StoredClasses {
         final Set<String> derived = new HashSet<>();
         for (final StoredClass.Property property : get(type).properties()) {
             written.add(property.name());
-            if (property.field() == null && !read.aliases().containsKey(property.name())) {
+            if (property.field() == null
+                    && !read.aliases().containsKey(property.name())
+                    && !mayBeFilled(get(type), property)) {
                 derived.add(property.name());
             }
         }
         final Map<String, String> ownNames = new HashMap<>();
         read.aliases().forEach((name, aliases) -> aliases.forEach(alias -> ownNames.put(alias, name)));
         return new ClassNames(written, derived, ownNames, read.ignored());
+    }
+
+    /** Jackson 2 reads a collection or a map through its getter, whatever its field is called. */
+    private static boolean mayBeFilled(final StoredClass owner, final StoredClass.Property property) {
+        return !owner.hidden().isEmpty()
+                && property.getter() instanceof Method getter
+                && (Collection.class.isAssignableFrom(getter.getReturnType())
+                        || Map.class.isAssignableFrom(getter.getReturnType()));
     }
 
     /** Other names in JSON are keys of maps. Those are users' data, which no message may show. */

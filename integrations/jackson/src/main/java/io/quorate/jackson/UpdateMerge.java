@@ -106,7 +106,9 @@ final class UpdateMerge {
             if (names.written().contains(name)) {
                 path.add(name);
             }
-            if (after == null) {
+            if (names.derived().contains(name)) {
+                merged.compute(name, (key, none) -> after);
+            } else if (after == null) {
                 requireReplaceable(before, base.get(name));
             } else if (after.equals(base.get(name)) && before != null) {
                 merged.put(storedNames.getOrDefault(name, name), mergePart(before, base.get(name), after));

@@ -46,7 +46,8 @@ final class Updates<V> {
                 new Reading(classes, base, Arrays.equals(understood, layout.json()) ? base : Json.parse(understood));
         // What the class does not know may refer to an object that the update removes, or numbers anew.
         if (layout.hasObjectIds() || mapping.layoutOf(value).hasObjectIds()) {
-            if (!reading.isWhole(storedTree, base)) {
+            // A set that has another order gives its objects each other's numbers.
+            if (!reading.isWhole(storedTree, base) && !Json.leavesOf(storedTree).equals(Json.leavesOf(base))) {
                 throw new UnsafeUpdateException(
                         List.of(), "has object IDs, and is stored with more than its class reads");
             }

@@ -95,6 +95,7 @@ class JdkClassesTest {
         holder.calendar = new GregorianCalendar(TimeZone.getTimeZone("Etc/UTC"));
         holder.pattern = Pattern.compile("(?i)spam");
         holder.file = new File("absolute").getAbsoluteFile();
+        holder.xml = DatatypeFactory.newDefaultInstance().newXMLGregorianCalendar("2031-03-15T07:00:00Z");
         holder.flag = new AtomicBoolean(true);
         holder.failure = new Exception("why");
         holder.locale = Locale.GERMANY;

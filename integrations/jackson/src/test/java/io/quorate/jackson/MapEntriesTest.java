@@ -91,6 +91,25 @@ final class MapEntriesTest {
     }
 
     @Test
+    void shouldReplaceOnlyTheExpectedVersionWhenAnotherClientRewritesTheSameBytes() {
+        try (QuorateClient other = cluster.client()) {
+            final AtomicMap<Order> others = other.atomic().map("orders", JacksonCodec.of(Order.class));
+            orders.put("1", new Order(1));
+            final CompletableFuture<Void> rival = CompletableFuture.runAsync(
+                    () -> IntStream.range(0, 1_000).forEach(i -> others.update("1", order -> order)));
+
+            while (!rival.isDone()) {
+                final Version read = orders.getEntry("1").orElseThrow().version();
+                final MapResult<Order> result = orders.replace("1", new Order(1), read);
+                assertEquals(
+                        result.applied(),
+                        read.equals(result.previous().orElseThrow().version()));
+            }
+            rival.join();
+        }
+    }
+
+    @Test
     void shouldUpdateAsUsualWhenTheConditionHolds() {
         assertTrue(orders.updateIf("1", Objects::isNull, order -> new Order(1)).applied());
         assertEquals(

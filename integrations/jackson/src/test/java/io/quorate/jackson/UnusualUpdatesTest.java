@@ -17,6 +17,7 @@ import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import io.quorate.Codec;
 import io.quorate.error.ValidationException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -226,6 +228,40 @@ class UnusualUpdatesTest {
         final Consumer<Office> fill = office -> office.user.email = "a@b";
         check(mapper, "{'user':{}}", fill, "{'user':{'email':'a@b','domain':'b'}}");
         assertThrows(ValidationException.class, () -> update(mapper, "{'user':{'new':1}}", fill));
+    }
+
+    public static class Filled {
+        private final List<Tag> tagList = new ArrayList<>();
+
+        public List<Tag> getTags() {
+            return tagList;
+        }
+    }
+
+    @Test
+    void shouldRefuseWhenAChangedElementIsInAListThatIsReadThroughItsGetter() {
+        final Codec<Filled> codec = JacksonCodec.of(Filled.class);
+        final byte[] stored = bytes("{'tags':[{'name':'a','mark':1}]}");
+        final Filled filled = codec.decode(stored);
+        filled.getTags().get(0).name = "b";
+
+        assertThrows(ValidationException.class, () -> codec.encodeUpdate(stored, filled));
+    }
+
+    public record Edge(List<Integer> ends, List<String> labels) {}
+
+    public record Graph(Set<Edge> edges) {}
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldChangeASetWhenItsElementsDifferOnlyInNestedParts(final Mappers mapper) {
+        final Codec<Graph> codec = mapper.of(Graph.class);
+        final byte[] stored = bytes("{'edges':"
+                + listOf(400, i -> "{'ends':[" + -i / 2 + "],'labels':" + listOf(i % 2, one -> "'a'") + "}") + "}");
+        final Graph graph = codec.decode(stored);
+        graph.edges().add(new Edge(List.of(), List.of()));
+
+        assertEquals(graph, codec.decode(codec.encodeUpdate(stored, graph)));
     }
 
     @ParameterizedTest
