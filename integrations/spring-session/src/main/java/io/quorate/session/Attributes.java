@@ -92,7 +92,7 @@ final class Attributes {
 
     /** Null removes the attribute. A value that is refused changes nothing. */
     void set(final String name, final @Nullable Object value) {
-        if (value != null && name.startsWith(StoredSession.OWNER_PREFIX)) {
+        if (value != null && Owner.isAttribute(name)) {
             throw new IllegalArgumentException(
                     "the session attribute " + name + " would name the session's owner: give it another name");
         }

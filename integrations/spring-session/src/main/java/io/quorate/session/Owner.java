@@ -1,61 +1,51 @@
 package io.quorate.session;
 
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
-import org.springframework.beans.factory.config.SingletonBeanRegistry;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.Environment;
-import org.springframework.util.StringUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
- * This application, as the owner of sessions. It keeps apart those that share a namespace only because that is the default.
+ * Whom a session belongs to: its namespace, the applications of one name, or those of one main class.
  *
- * @param name empty if the application has none
- * @param shares whether it has chosen its namespace, and so records no owner
+ * <p>It is stored as attributes, which an older release reads and keeps. The texts are in their names and not in their values, since
+ * such a release may copy an attribute with any serializer. 0.10.0 refuses a name other than its own, so the namespace, which the
+ * key has already, goes without a name, and a main class stands beside the empty one.
+ *
+ * @param name null for the namespace; empty for an application without a name
+ * @param mainClass of an application without a name; null if 0.10.0 has created the session
  */
-record Owner(String name, boolean shares) {
-    static final String NAMESPACE = "spring.session.quorate.namespace";
+record Owner(@Nullable String name, @Nullable String mainClass) {
+    static final Owner NAMESPACE = new Owner(null, null);
 
-    /** Of a repository that knows no application. Its caller has chosen the namespace. */
-    static final Owner NONE = new Owner("", true);
+    private static final String NAME = "io.quorate.session.OWNER:";
+    private static final String MAIN_CLASS = "io.quorate.session.MAIN_CLASS:";
 
-    static Owner of(final QuorateSessionProperties properties, final SingletonBeanRegistry beans) {
-        if (!(beans.getSingleton(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME)
-                instanceof Environment environment)) {
-            return NONE;
-        }
-        final Binder binder = Binder.get(environment);
-        // Boot 4 has renamed Redis's setting.
-        final String name = Stream.of(
-                        "spring.session.data.redis.namespace",
-                        "spring.session.redis.namespace",
-                        "spring.application.name")
-                .flatMap(setting -> textOf(binder, setting).stream())
+    Owner {
+        // At a login, 0.10.0 replaces the name and leaves the former owner's main class behind.
+        mainClass = "".equals(name) ? mainClass : null;
+    }
+
+    static boolean isAttribute(final String attribute) {
+        return attribute.startsWith(NAME) || attribute.startsWith(MAIN_CLASS);
+    }
+
+    static Owner in(final Map<String, byte[]> attributes) {
+        return new Owner(textAfter(NAME, attributes), textAfter(MAIN_CLASS, attributes));
+    }
+
+    private static @Nullable String textAfter(final String prefix, final Map<String, byte[]> attributes) {
+        return attributes.keySet().stream()
+                .filter(attribute -> attribute.startsWith(prefix))
+                .map(attribute -> attribute.substring(prefix.length()))
                 .findFirst()
-                .orElse("");
-        final boolean shares = properties.namespace().equals(QuorateSessionProperties.DEFAULT_NAMESPACE)
-                ? textOf(binder, NAMESPACE).isPresent()
-                : isChosen(properties.namespace());
-        return new Owner(name, shares);
+                .orElse(null);
     }
 
-    private static Optional<String> textOf(final Binder binder, final String setting) {
-        return Optional.ofNullable(binder.bind(setting, String.class).orElse(null))
-                .filter(Owner::isChosen);
-    }
-
-    /** A placeholder that has lost its variable is the same text in every application. */
-    private static boolean isChosen(final String text) {
-        return StringUtils.hasText(text) && !text.contains("${");
-    }
-
-    /** Also one that shares accepts its own name, so that choosing the namespace logs nobody out. */
-    boolean accepts(final StoredSession session) {
-        return session.owner() == null || session.owner().equals(name);
-    }
-
-    StoredSession claim(final StoredSession session) {
-        return session.withOwner(shares ? null : name);
+    List<String> attributes() {
+        return Stream.concat(
+                        Stream.ofNullable(name).map(NAME::concat),
+                        Stream.ofNullable(mainClass).map(MAIN_CLASS::concat))
+                .toList();
     }
 }

@@ -19,8 +19,8 @@ import org.springframework.util.ClassUtils;
 /**
  * Keeps each session in an atomic key. A save merges its changes into the stored session, and does nothing if that has ended.
  *
- * <p><b>Owners.</b> Unless the namespace is set, a session records its application. Every method treats the session of another
- * application as absent.
+ * <p><b>Owners.</b> A session belongs to the namespace if that is set, or else to its application, by name or by main class. Every
+ * method treats the session of another owner as absent.
  *
  * <p><b>Threads.</b> Thread-safe. Calls block like those of the client, and so does {@link Session#changeSessionId()}.
  *
@@ -38,7 +38,7 @@ public final class QuorateSessionRepository implements FindByIndexNameSessionRep
 
     /**
      * Creates a repository, which finds classes by the context class loader of this thread. It knows no application, so its sessions
-     * have no owner, and it sees those of a named application only if that sets the namespace.
+     * belong to the namespace, and it shares them with the applications that set it.
      *
      * @param client must allow binary values, as one from a URL does; the caller closes it
      * @param properties the namespace and the allowed classes
@@ -51,12 +51,12 @@ public final class QuorateSessionRepository implements FindByIndexNameSessionRep
                 properties,
                 timeout,
                 new AttributeCodec(properties.allowedClasses(), ClassUtils.getDefaultClassLoader()),
-                Owner.NONE);
+                Application.UNKNOWN);
     }
 
     /**
      * Creates a repository that also allows the application's own classes, and uses its serializer if it has one. The application's
-     * environment names the owner of its sessions.
+     * environment, or else its main class, names the owner of its sessions.
      *
      * @param client must allow binary values, as one from a URL does; the caller closes it
      * @param properties the namespace and further allowed classes
@@ -73,7 +73,7 @@ public final class QuorateSessionRepository implements FindByIndexNameSessionRep
                 properties,
                 timeout,
                 AttributeCodec.of(properties.allowedClasses(), beans),
-                Owner.of(properties, beans));
+                Application.of(properties, beans));
     }
 
     private QuorateSessionRepository(
@@ -81,8 +81,8 @@ public final class QuorateSessionRepository implements FindByIndexNameSessionRep
             final QuorateSessionProperties properties,
             final Duration timeout,
             final AttributeCodec codec,
-            final Owner owner) {
-        this.keys = new SessionKeys(client.atomic(), properties.namespace(), owner, codec);
+            final Application application) {
+        this.keys = new SessionKeys(client.atomic(), properties.namespace(), application, codec);
         this.codec = codec;
         this.timeout = timeout;
     }
@@ -90,7 +90,8 @@ public final class QuorateSessionRepository implements FindByIndexNameSessionRep
     @Override
     public Session createSession() {
         final Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        return new QuorateSession(keys, codec, null, new StoredSession(now, now, timeout, "", null, Map.of()));
+        return new QuorateSession(
+                keys, codec, null, new StoredSession(now, now, timeout, "", Owner.NAMESPACE, Map.of()));
     }
 
     @Override

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The atomic keys of sessions. Only {@link #create} writes to an absent key, so nothing revives a session.
  *
- * <p>The session of another owner counts as absent, and is never written. A session gets this owner with each new ID and each login.
+ * <p>The session of another owner counts as absent, and is never written. A session gets this application's owner with each new ID and each login.
  */
 final class SessionKeys {
 
@@ -42,14 +42,15 @@ final class SessionKeys {
 
     private final AtomicKeys keys;
     private final String namespace;
-    private final Owner owner;
+    private final Application application;
     private final Logins logins;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    SessionKeys(final AtomicKeys keys, final String namespace, final Owner owner, final AttributeCodec codec) {
+    SessionKeys(
+            final AtomicKeys keys, final String namespace, final Application application, final AttributeCodec codec) {
         this.keys = keys;
         this.namespace = namespace;
-        this.owner = owner;
+        this.application = application;
         this.logins = new Logins(new UserIndex(keys, namespace), codec);
     }
 
@@ -60,8 +61,8 @@ final class SessionKeys {
             LOG.warn(
                     "a session of another application than '{}' counts as absent: to share logins, set {} in both;"
                             + " otherwise give each its own server.servlet.session.cookie.name",
-                    owner.name(),
-                    Owner.NAMESPACE);
+                    application.name().isEmpty() ? application.mainClass() : application.name(),
+                    Application.NAMESPACE);
         }
         return session.filter(StoredSession::isAlive);
     }
@@ -92,7 +93,7 @@ final class SessionKeys {
     void create(final String id, final StoredSession session) {
         logins.list(SessionIds.hashOf(id), session, Instant.now().plus(session.ttl()));
         write(keyOf(id), key -> keys.withTtl(session.ttl())
-                .put(key, owner.claim(session).encode()));
+                .put(key, application.claim(session).encode()));
     }
 
     /** The real expiry is by the cluster's clocks, and from the time of the write. */
@@ -130,7 +131,7 @@ final class SessionKeys {
                         merged.set(next);
                         throw new ConcurrentModificationException();
                     }
-                    return Logins.isLogin(stored, next) ? owner.claim(next) : next;
+                    return Logins.isLogin(stored, next) ? application.claim(next) : next;
                 });
             } catch (final ConcurrentModificationException e) {
                 // Nothing was written.
@@ -146,10 +147,10 @@ final class SessionKeys {
         final Optional<StoredSession> last = update(
                         keyOf(oldId), keys.withTtl(StoredSession.FORWARDING), old -> old.withMovedTo(newKey))
                 .filter(old -> old.movedTo().equals(newKey))
-                .map(old -> owner.claim(old.withMovedTo("")));
+                .map(old -> application.claim(old.withMovedTo("")));
         if (last.isEmpty()) {
             delete(newId);
-        } else if (!Arrays.equals(last.get().encode(), owner.claim(known).encode())) {
+        } else if (!Arrays.equals(last.get().encode(), application.claim(known).encode())) {
             change(newId, last.get(), copy -> last.get());
         }
         return last.isPresent();
@@ -163,13 +164,13 @@ final class SessionKeys {
         }
     }
 
-    /** Changes the session if its ID is alive. Returns what the key holds then for this owner. */
+    /** Changes the session if its ID is alive. Returns what the key holds then for this application. */
     private Optional<StoredSession> update(
             final String key, final AtomicKeys view, final Function<StoredSession, @Nullable StoredSession> change) {
         final AtomicReference<@Nullable StoredSession> replaced = new AtomicReference<>();
         final UnaryOperator<byte @Nullable []> onBytes = bytes -> {
             final StoredSession before = bytes == null ? null : StoredSession.decode(bytes);
-            if (before != null && !owner.accepts(before)) {
+            if (before != null && !application.accepts(before)) {
                 // To write the same bytes again would change the expiry.
                 throw new OtherOwnerException();
             }
@@ -229,7 +230,7 @@ final class SessionKeys {
     }
 
     private Optional<StoredSession> sessionIn(final AtomicValue value) {
-        return Optional.ofNullable(value.bytes()).map(StoredSession::decode).filter(owner::accepts);
+        return Optional.ofNullable(value.bytes()).map(StoredSession::decode).filter(application::accepts);
     }
 
     private boolean isOurs(final String key) {

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeout negative for none
  * @param movedTo the key of the session's next ID; empty while this ID is alive
- * @param owner the name of an {@link Owner}; null if the session has none
  * @param attributes serialized one by one, so that a merge runs no code of the application
  */
 record StoredSession(
@@ -28,7 +27,7 @@ record StoredSession(
         Instant accessed,
         Duration timeout,
         String movedTo,
-        @Nullable String owner,
+        Owner owner,
         Map<String, byte[]> attributes) {
 
     /** The value of a change that removes its attribute. */
@@ -37,13 +36,7 @@ record StoredSession(
     /** A request that began under an old ID can log out for so long. */
     static final Duration FORWARDING = Duration.ofMinutes(10);
 
-    /**
-     * The owner is stored as an attribute, which a release without owners reads and keeps. Its name follows this prefix, and is not
-     * in the value, since such a release may copy the attribute with any serializer.
-     */
-    static final String OWNER_PREFIX = "io.quorate.session.OWNER:";
-
-    /** The value of that attribute: an empty string in Java serialization, which every instance can read. */
+    /** The value of an owner's attributes: an empty string in Java serialization, which every instance can read. */
     private static final byte[] OWNER_VALUE = HexFormat.of().parseHex("aced0005740000");
 
     private static final int FORMAT = 1;
@@ -80,15 +73,13 @@ record StoredSession(
         return new StoredSession(created, accessed, timeout, key, owner, attributes);
     }
 
-    StoredSession withOwner(final @Nullable String name) {
-        return new StoredSession(created, accessed, timeout, movedTo, name, attributes);
+    StoredSession withOwner(final Owner next) {
+        return new StoredSession(created, accessed, timeout, movedTo, next, attributes);
     }
 
     byte[] encode() {
         final Map<String, byte[]> all = new TreeMap<>(attributes);
-        if (owner != null) {
-            all.put(OWNER_PREFIX + owner, OWNER_VALUE);
-        }
+        owner.attributes().forEach(name -> all.put(name, OWNER_VALUE));
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.write(FORMAT);
@@ -117,17 +108,13 @@ record StoredSession(
             final Duration timeout = Duration.ofMillis(in.readLong());
             final String movedTo = in.readUTF();
             final Map<String, byte[]> attributes = new TreeMap<>();
-            String owner = null;
             while (in.available() > 0) {
                 final String name = in.readUTF();
                 // Unlike a new array, this allocates no more than the value has.
-                final byte[] value = in.readNBytes(in.readInt());
-                if (name.startsWith(OWNER_PREFIX)) {
-                    owner = name.substring(OWNER_PREFIX.length());
-                } else {
-                    attributes.put(name, value);
-                }
+                attributes.put(name, in.readNBytes(in.readInt()));
             }
+            final Owner owner = Owner.in(attributes);
+            attributes.keySet().removeIf(Owner::isAttribute);
             return new StoredSession(created, accessed, timeout, movedTo, owner, attributes);
         } catch (final IOException e) {
             throw new IllegalArgumentException("the key holds no session of format " + FORMAT, e);

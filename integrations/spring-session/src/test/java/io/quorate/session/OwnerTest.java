@@ -11,17 +11,22 @@ import io.quorate.QuorateClient;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
@@ -33,6 +38,11 @@ import org.springframework.session.Session;
 class OwnerTest {
     private static final String USER = FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME;
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    private static final String SHARES = "session.quorate.namespace=spring-session";
+    private static final String NAME = "io.quorate.session.OWNER:";
+    private static final String MAIN_CLASS = "io.quorate.session.MAIN_CLASS:";
+    private static final Map<String, Class<?>> CLASSES =
+            Map.of("Shop", Shop.class, "Office", Office.class, "Other", Object.class);
 
     private final EmbeddedCluster cluster = EmbeddedCluster.start(3);
     private final QuorateClient client =
@@ -40,8 +50,14 @@ class OwnerTest {
 
     private final QuorateSessionRepository shop = application("application.name=shop");
     private final QuorateSessionRepository office = application("application.name=office");
-    private final QuorateSessionRepository withoutOwner =
-            new QuorateSessionRepository(client, new QuorateSessionProperties("spring-session", List.of()), TIMEOUT);
+    private final QuorateSessionRepository namelessShop = application("main=Shop");
+    private final QuorateSessionRepository namelessOffice = application("main=Office");
+
+    @EnableAutoConfiguration
+    static class Shop {}
+
+    @SpringBootApplication
+    static class Office {}
 
     @AfterEach
     void close() {
@@ -49,15 +65,23 @@ class OwnerTest {
         cluster.close();
     }
 
-    /** Takes settings below {@code spring}, with spaces between them. */
+    /** Takes settings below {@code spring}, with spaces between them. Each {@code main} registers a class instead. */
     private QuorateSessionRepository application(final String settings) {
-        final MockEnvironment environment = new MockEnvironment();
-        for (final String setting : settings.split(" ", -1)) {
-            final String[] parts = setting.split("=", -1);
-            environment.setProperty("spring." + parts[0], parts[1]);
+        if (settings.equals("no beans")) {
+            return new QuorateSessionRepository(
+                    client, new QuorateSessionProperties("spring-session", List.of()), TIMEOUT);
         }
+        final MockEnvironment environment = new MockEnvironment();
         final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
         beans.registerSingleton("environment", environment);
+        for (final String setting : settings.replace("SHARES", SHARES).split(" ", -1)) {
+            final String[] parts = setting.split("=", -1);
+            if (parts[0].equals("main")) {
+                beans.registerBeanDefinition(parts[1], new RootBeanDefinition(CLASSES.get(parts[1])));
+            } else {
+                environment.setProperty("spring." + parts[0], parts[1]);
+            }
+        }
         final QuorateSessionProperties properties =
                 Binder.get(environment).bindOrCreate("spring.session.quorate", QuorateSessionProperties.class);
         return new QuorateSessionRepository(client, properties, TIMEOUT, beans);
@@ -78,8 +102,33 @@ class OwnerTest {
         return session.getId();
     }
 
+    private static String keyOf(final String id) {
+        return "spring-session/" + SessionIds.hashOf(id);
+    }
+
     private AtomicValue stored(final String id) {
-        return client.atomic().get("spring-session/" + SessionIds.hashOf(id));
+        return client.atomic().get(keyOf(id));
+    }
+
+    /** A login as an older release stores it, with these attributes of an owner. */
+    private String oldLogin(final String... ownerAttributes) {
+        final String id = logIn(application("no beans"));
+        final Map<String, byte[]> added = new HashMap<>();
+        for (final String name : ownerAttributes) {
+            added.put(name, HexFormat.of().parseHex("aced0005740000"));
+        }
+        final StoredSession session = StoredSession.decode(stored(id).bytes());
+        client.atomic()
+                .withTtl(TIMEOUT)
+                .put(
+                        keyOf(id).getBytes(StandardCharsets.UTF_8),
+                        session.with(session.accessed(), null, added).encode());
+        return id;
+    }
+
+    private static void assertShared(final boolean isShared, final String id, final QuorateSessionRepository reader) {
+        assertEquals(isShared, reader.findById(id) != null);
+        assertEquals(isShared ? 1 : 0, reader.findByPrincipalName("ada").size());
     }
 
     @ParameterizedTest
@@ -99,13 +148,63 @@ class OwnerTest {
             false | application.name=a session.quorate.namespace=${GONE}        | application.name=b session.quorate.namespace=${GONE}
             true  | application.name=a                                          | application.name=a session.quorate.namespace=spring-session
             false | application.name=a                                          | application.name=b session.quorate.namespace=spring-session
+            false | application.name=a SHARES                                   | application.name=b
+            false | application.name=a SHARES                                   | application.name=a
+            false | application.name=a SHARES                                   | session.redis.namespace=spring-session
+            false | main=Shop SHARES                                            | main=Shop
+            false | main=Shop SHARES                                            | other=b
+            true  | main=Shop SHARES                                            | main=Office SHARES
+            true  | main=Shop                                                   | main=Shop
+            false | main=Shop                                                   | main=Office
+            false | main=Shop application.name=${GONE}                          | main=Office application.name=${GONE}
+            true  | main=Shop                                                   | main=Other main=Shop main=Office
+            false | main=Shop main=Office                                       | main=Office main=Shop
+            false | main=Shop                                                   | other=b
+            false | other=a                                                     | main=Shop
+            false | main=Shop                                                   | application.name=io.quorate.session.OwnerTest$Shop
+            true  | main=Shop application.name=a                                | main=Office application.name=a
+            true  | main=Shop                                                   | main=Shop SHARES
+            false | main=Shop                                                   | main=Office SHARES
+            true  | no beans                                                    | application.name=a SHARES
+            true  | application.name=a SHARES                                   | no beans
+            false | no beans                                                    | application.name=a
+            false | main=Shop                                                   | no beans
             """)
     void shouldShareASessionOnlyWhenTheSettingsSaySo(final boolean isShared, final String writer, final String reader) {
-        final String id = logIn(application(writer));
-        final QuorateSessionRepository other = application(reader);
+        assertShared(isShared, logIn(application(writer)), application(reader));
+    }
 
-        assertEquals(isShared, other.findById(id) != null);
-        assertEquals(isShared ? 1 : 0, other.findByPrincipalName("ada").size());
+    /** A main class beside another name than the empty one is what a login on 0.10.0 leaves of the former owner. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false |    |      | application.name=a
+            false |    |      | session.redis.namespace=a
+            false |    |      | main=Shop
+            true  |    |      | application.name=a SHARES
+            true  |    |      | no beans
+            true  | a  |      | application.name=a
+            true  | a  |      | application.name=a SHARES
+            false | a  |      | application.name=b SHARES
+            true  | '' |      | main=Shop
+            true  | '' |      | main=Office SHARES
+            true  | '' |      | other=a
+            false | '' |      | application.name=a
+            true  | '' | Shop | main=Shop
+            false | '' | Shop | main=Office
+            true  |    | Shop | main=Office SHARES
+            false |    | Shop | main=Shop
+            true  | a  | Shop | main=Office application.name=a
+            false | a  | Shop | main=Shop
+            """)
+    void shouldAcceptOnlyWhatMayBeItsOwnWhenAnOlderReleaseHasWrittenIt(
+            final boolean isAccepted, final String name, final String main, final String reader) {
+        final String id = oldLogin(Stream.concat(
+                        Stream.ofNullable(name).map(NAME::concat),
+                        Stream.ofNullable(main)
+                                .map(key -> MAIN_CLASS + CLASSES.get(key).getName()))
+                .toArray(String[]::new));
+
+        assertShared(isAccepted, id, application(reader));
     }
 
     @Test
@@ -117,13 +216,21 @@ class OwnerTest {
         assertNull(office.findById(cart.getId()));
     }
 
-    @Test
-    void shouldNeitherShowNorEndASessionWhenItHasAnotherOwner() {
-        final String id = logIn(shop);
+    @ParameterizedTest
+    @CsvSource({
+        "application.name=shop, application.name=office",
+        "main=Shop, main=Office",
+        "SHARES, application.name=office",
+        "SHARES, main=Office"
+    })
+    void shouldNeitherShowNorEndASessionWhenItHasAnotherOwner(final String ofOwner, final String ofOther) {
+        final QuorateSessionRepository owner = application(ofOwner);
+        final QuorateSessionRepository other = application(ofOther);
+        final String id = logIn(owner);
         final String handle = SessionIds.handleOf(SessionIds.hashOf(id));
         final AtomicValue before = stored(id);
-        final SessionsEndpoint endpoint = new SessionsEndpoint(office);
-        final QuorateSessionRegistry registry = new QuorateSessionRegistry(office);
+        final SessionsEndpoint endpoint = new SessionsEndpoint(other);
+        final QuorateSessionRegistry registry = new QuorateSessionRegistry(other);
 
         for (final String name : List.of(id, handle)) {
             assertNull(endpoint.show(name));
@@ -134,7 +241,7 @@ class OwnerTest {
         assertEquals(List.of(), endpoint.list("ada").sessions());
         assertEquals(List.of(), registry.getAllSessions("ada", true));
         assertEquals(before.version(), stored(id).version());
-        assertEquals(Set.of(handle), shop.findByPrincipalName("ada").keySet());
+        assertEquals(Set.of(handle), owner.findByPrincipalName("ada").keySet());
     }
 
     @Test
@@ -150,23 +257,23 @@ class OwnerTest {
     }
 
     @Test
-    void shouldStayWithoutOwnerWhenNobodyLogsIn() {
-        final String id = logIn(withoutOwner);
+    void shouldGetNoMainClassWhenNobodyLogsIn() {
+        final String id = oldLogin(NAME);
 
-        change(office, id, session -> session.setAttribute("page", 2));
-        change(office, id, session -> session.setAttribute(USER, "ada"));
-        change(office, id, session -> session.setMaxInactiveInterval(Duration.ofHours(1)));
-        new QuorateSessionRegistry(office).getSessionInformation(id).expireNow();
-        assertEquals(1, shop.findByPrincipalName("ada").size());
-        change(office, id, session -> session.removeAttribute(USER));
+        change(namelessOffice, id, session -> session.setAttribute("page", 2));
+        change(namelessOffice, id, session -> session.setAttribute(USER, "ada"));
+        change(namelessOffice, id, session -> session.setMaxInactiveInterval(Duration.ofHours(1)));
+        new QuorateSessionRegistry(namelessOffice).getSessionInformation(id).expireNow();
+        assertEquals(1, namelessShop.findByPrincipalName("ada").size());
+        change(namelessOffice, id, session -> session.removeAttribute(USER));
 
-        assertEquals(2, shop.findById(id).<Integer>getAttribute("page"));
+        assertEquals(2, namelessShop.findById(id).<Integer>getAttribute("page"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"name", "context", "new ID", "new ID after another request"})
-    void shouldGetAnOwnerWhenAUserLogsIn(final String way) {
-        final String id = change(shop, logIn(withoutOwner), session -> {
+    void shouldGetAMainClassWhenAUserLogsIn(final String way) {
+        final String id = change(namelessShop, oldLogin(NAME), session -> {
             switch (way) {
                 case "name" -> session.setAttribute(USER, "bob");
                 case "context" ->
@@ -176,30 +283,29 @@ class OwnerTest {
                                     UsernamePasswordAuthenticationToken.authenticated("ada", null, List.of())));
                 case "new ID" -> session.changeSessionId();
                 default -> {
-                    change(shop, session.getId(), same -> same.setAttribute("page", 2));
+                    change(namelessShop, session.getId(), same -> same.setAttribute("page", 2));
                     session.changeSessionId();
                 }
             }
         });
 
-        assertNotNull(shop.findById(id));
-        assertNull(office.findById(id));
+        assertNotNull(namelessShop.findById(id));
+        assertNull(namelessOffice.findById(id));
     }
 
     @Test
-    void shouldLoseItsOwnerAtALoginWhenTheApplicationHasBegunToShare() {
-        final String shared = " session.quorate.namespace=spring-session";
-        final String id = change(application("application.name=shop" + shared), logIn(shop), Session::changeSessionId);
+    void shouldPassToTheNamespaceAtALoginWhenTheApplicationHasBegunToShare() {
+        final String id = change(application("application.name=shop SHARES"), logIn(shop), Session::changeSessionId);
 
-        assertNotNull(application("application.name=office" + shared).findById(id));
+        assertNotNull(application("application.name=office SHARES").findById(id));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"attribute", "login", "renewal", "timeout", "end", "new ID"})
     void shouldWriteNothingWhenAnotherApplicationHasClaimedTheSessionDuringTheRequest(final String write) {
-        final String id = logIn(withoutOwner);
-        final Session late = office.findById(id);
-        change(shop, id, session -> session.setAttribute(USER, "bob"));
+        final String id = oldLogin(NAME);
+        final Session late = namelessOffice.findById(id);
+        change(namelessShop, id, session -> session.setAttribute(USER, "bob"));
         final AtomicValue before = stored(id);
 
         switch (write) {
@@ -210,39 +316,39 @@ class OwnerTest {
             case "end" -> late.setMaxInactiveInterval(Duration.ZERO);
             default -> assertEquals(id, late.changeSessionId());
         }
-        office.save(late);
+        namelessOffice.save(late);
 
         assertEquals(before.version(), stored(id).version());
-        assertEquals(1, shop.findByPrincipalName("bob").size());
-        assertEquals(Map.of(), office.findByPrincipalName("ada"));
-        assertEquals(Map.of(), office.findByPrincipalName("boss"));
+        assertEquals(1, namelessShop.findByPrincipalName("bob").size());
+        assertEquals(Map.of(), namelessOffice.findByPrincipalName("ada"));
+        assertEquals(Map.of(), namelessOffice.findByPrincipalName("boss"));
     }
 
     @Test
     void shouldForwardALogoutUnderAnOldIdOnlyWhenItComesFromTheOwner() {
-        final String oldId = logIn(withoutOwner);
-        final String newId = change(shop, oldId, Session::changeSessionId);
+        final String oldId = oldLogin(NAME);
+        final String newId = change(namelessShop, oldId, Session::changeSessionId);
 
-        office.deleteById(oldId);
-        assertNotNull(shop.findById(newId));
-        assertEquals(Map.of(), office.findByPrincipalName("ada"));
-        shop.deleteById(oldId);
-        assertNull(shop.findById(newId));
+        namelessOffice.deleteById(oldId);
+        assertNotNull(namelessShop.findById(newId));
+        assertEquals(Map.of(), namelessOffice.findByPrincipalName("ada"));
+        namelessShop.deleteById(oldId);
+        assertNull(namelessShop.findById(newId));
     }
 
     @Test
     void shouldKeepItsOwnerWhenTheApplicationChangesAllAttributes() {
-        final String id = change(shop, logIn(shop), session -> {
+        final String id = change(namelessShop, logIn(namelessShop), session -> {
             assertEquals(Set.of(USER), session.getAttributeNames());
             session.removeAttribute(USER);
-            session.removeAttribute(StoredSession.OWNER_PREFIX + "shop");
-            assertThrows(
-                    IllegalArgumentException.class,
-                    () -> session.setAttribute(StoredSession.OWNER_PREFIX + "office", ""));
+            for (final String name : List.of(NAME, MAIN_CLASS + Shop.class.getName())) {
+                session.removeAttribute(name);
+                assertThrows(IllegalArgumentException.class, () -> session.setAttribute(name + "2", ""));
+            }
         });
 
-        assertNotNull(shop.findById(id));
-        assertNull(office.findById(id));
+        assertNotNull(namelessShop.findById(id));
+        assertNull(namelessOffice.findById(id));
     }
 
     @Test
@@ -267,13 +373,18 @@ class OwnerTest {
         final String name = "001d" + hex.formatHex("io.quorate.session.OWNER:shop".getBytes(StandardCharsets.UTF_8));
         final StoredSession read = StoredSession.decode(hex.parseHex(old));
 
-        assertNull(read.owner());
+        assertEquals(Owner.NAMESPACE, read.owner());
         assertEquals(
                 old + name + "00000007aced0005740000",
-                hex.formatHex(read.withOwner("shop").encode()));
+                hex.formatHex(read.withOwner(new Owner("shop", "a.B")).encode()));
+        assertEquals(
+                old + "0021" + hex.formatHex((MAIN_CLASS + "a.B").getBytes(StandardCharsets.UTF_8))
+                        + "00000007aced0005740000" + "0019" + hex.formatHex(NAME.getBytes(StandardCharsets.UTF_8))
+                        + "00000007aced0005740000",
+                hex.formatHex(read.withOwner(new Owner("", "a.B")).encode()));
         // As an older release copies it with a serializer of the application.
         assertEquals(
-                "shop",
+                new Owner("shop", null),
                 StoredSession.decode(hex.parseHex(old + name + "00000003012222"))
                         .owner());
     }

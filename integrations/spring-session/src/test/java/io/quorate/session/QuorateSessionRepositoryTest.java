@@ -47,7 +47,7 @@ class QuorateSessionRepositoryTest {
             .connect();
 
     private final SessionKeys keys =
-            new SessionKeys(client.atomic(), "s", Owner.NONE, new AttributeCodec(List.of(), null));
+            new SessionKeys(client.atomic(), "s", Application.UNKNOWN, new AttributeCodec(List.of(), null));
     private final QuorateSessionRepository sessions =
             new QuorateSessionRepository(client, new QuorateSessionProperties("s", List.of()), TIMEOUT);
     private final String id = save(sessions.createSession(), "user", "zoë");
@@ -224,7 +224,8 @@ class QuorateSessionRepositoryTest {
     @Test
     void shouldStayAliveWhenALongRequestEndsOnAnInstanceWhoseClockIsBehind() {
         final Instant began = Instant.now().minus(TIMEOUT.multipliedBy(2));
-        final StoredSession read = new StoredSession(began, began.plusSeconds(1), TIMEOUT, "", null, Map.of());
+        final StoredSession read =
+                new StoredSession(began, began.plusSeconds(1), TIMEOUT, "", Owner.NAMESPACE, Map.of());
         final Session stream = new QuorateSession(keys, new AttributeCodec(List.of(), null), id, read);
         stream.setLastAccessedTime(began);
 

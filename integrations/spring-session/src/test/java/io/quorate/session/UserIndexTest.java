@@ -81,7 +81,8 @@ class UserIndexTest {
     void shouldFindASessionWhenItsIdChangesBetweenTheReadsOfBothIds() {
         final String oldId = logIn(sessions, sessions.createSession(), "ada").getId();
         final String newHash = SessionIds.hashOf("new");
-        final SessionKeys keys = new SessionKeys(client.atomic(), "s", Owner.NONE, new AttributeCodec(List.of(), null));
+        final SessionKeys keys =
+                new SessionKeys(client.atomic(), "s", Application.UNKNOWN, new AttributeCodec(List.of(), null));
         final StoredSession stored = keys.read(oldId).orElseThrow();
         // A change of the ID begins with this step.
         new UserIndex(client.atomic(), "s").add("ada", newHash, Instant.now().plus(stored.ttl()), stored.ttl());

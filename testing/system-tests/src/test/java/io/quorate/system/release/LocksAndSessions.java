@@ -40,7 +40,7 @@ final class LocksAndSessions {
 
     static void check(final QuorateClient client, final Path recorded) throws Exception {
         checkShedLock(client);
-        checkSession(ofNamedApplication(client), recorded);
+        checkSession(client, recorded);
         checkQueue(client.atomic(), recorded);
     }
 
@@ -51,12 +51,10 @@ final class LocksAndSessions {
         locks.lock(LocksAndSessionsWriter.job()).orElseThrow().unlock();
     }
 
-    /** The recorded session has no owner, and an application that records one must accept it. */
-    private static QuorateSessionRepository ofNamedApplication(final QuorateClient client) {
+    private static QuorateSessionRepository ofApplication(
+            final QuorateClient client, final Map<String, Object> settings) {
         final StandardEnvironment environment = new StandardEnvironment();
-        environment
-                .getPropertySources()
-                .addFirst(new MapPropertySource("test", Map.of("spring.application.name", "shop")));
+        environment.getPropertySources().addFirst(new MapPropertySource("test", settings));
         final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
         beans.registerSingleton("environment", environment);
         return new QuorateSessionRepository(
@@ -66,9 +64,15 @@ final class LocksAndSessions {
                 beans);
     }
 
-    private static void checkSession(final QuorateSessionRepository sessions, final Path recorded) throws IOException {
+    private static void checkSession(final QuorateClient client, final Path recorded) throws IOException {
         final List<String> idAndCreation = Files.readAllLines(recorded.resolve("session.txt"));
         final String id = idAndCreation.get(0);
+        assertNull(
+                ofApplication(client, Map.of("spring.application.name", "shop")).findById(id),
+                "a session that names no application belongs to its namespace");
+        final QuorateSessionRepository sessions = ofApplication(
+                client,
+                Map.of("spring.application.name", "shop", "spring.session.quorate.namespace", "spring-session"));
         final Session session = sessions.findById(id);
         assertNotNull(session, "the upgrade has logged the user out");
         assertEquals(Instant.parse(idAndCreation.get(1)), session.getCreationTime());
