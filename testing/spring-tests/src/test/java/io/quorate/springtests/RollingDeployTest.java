@@ -21,26 +21,34 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** An instance with the classes of the last release beside one with today's, on a real node. */
 class RollingDeployTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String CLASSES = "target/quick/classes";
-    private static final String NAME = "--spring.application.name=shop";
     private static final String FROM_FILE = " file:";
 
-    @Test
-    void shouldShareSessionsAndLocksWhenOneInstanceIsOfTheLastRelease(@TempDir final Path folder) throws Exception {
+    /** For each kind of owner: a name, the main class and the namespace. */
+    @ParameterizedTest
+    @CsvSource({
+        "--spring.application.name=shop, --spring.application.name=office",
+        "--spring.application.name=, --spring.application.name=",
+        "--spring.session.quorate.namespace=spring-session, --spring.application.name=office"
+    })
+    void shouldShareSessionsAndLocksWhenOneInstanceIsOfTheLastRelease(
+            final String ofShop, final String ofOffice, @TempDir final Path folder) throws Exception {
         final List<String> releases = Files.readAllLines(ROOT.resolve("config/releases")).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
-        deployBeside(releases.get(releases.size() - 1).split(" ", -1)[0], folder);
+        deployBeside(releases.get(releases.size() - 1).split(" ", -1)[0], ofShop, ofOffice, folder);
     }
 
-    private static void deployBeside(final String name, final Path folder) throws Exception {
+    private static void deployBeside(final String name, final String ofShop, final String ofOffice, final Path folder)
+            throws Exception {
         final String releases = System.getProperty("quorate.releases");
         assumeTrue(releases != null, "needs -Dquorate.releases, as in .ci/run spring");
         assertTrue(Files.isDirectory(Path.of(releases, name, "lib")), "run packaging/dist/build-releases " + name);
@@ -67,13 +75,14 @@ class RollingDeployTest {
                             classPathOf(release),
                             Shop.class.getName(),
                             url,
-                            NAME,
+                            ofShop,
                             "--server.port=" + ports.get(1))
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
-            try (ConfigurableApplicationContext today = Shop.start(url, NAME);
-                    ConfigurableApplicationContext office = Shop.start(url, "--spring.application.name=office")) {
+            try (ConfigurableApplicationContext today = Shop.start(url, ofShop);
+                    ConfigurableApplicationContext office =
+                            Shop.builder(BackOffice.class).run(url, ofOffice)) {
                 Awaitility.await()
                         .atMost(Duration.ofMinutes(3))
                         .until(() -> !old.isAlive() || Files.readString(log).contains("Started Shop"));
@@ -83,7 +92,7 @@ class RollingDeployTest {
                 share(ports.get(1), Shop.portOf(today));
                 share(Shop.portOf(today), ports.get(1));
                 keepOwner(ports.get(1), Shop.portOf(today), Shop.portOf(office));
-                gainOwner(ports.get(1), Shop.portOf(today), Shop.portOf(office));
+                takeOver(ports.get(1), Shop.portOf(today), Shop.portOf(office), ofOffice.endsWith("="));
                 final Visitor user = new Visitor();
                 assertEquals("/login?error", user.ask(Shop.portOf(today), "POST /login?username=ldap"));
                 assertEquals("wrong", user.ask(ports.get(1), "/failure"));
@@ -136,25 +145,27 @@ class RollingDeployTest {
         assertEquals("free", user.ask(second, "/unlock"));
     }
 
-    /** The release knows no owners, yet its writes must not lose one. */
+    /** The release does not know every kind of owner, yet its writes must not lose one. */
     private static void keepOwner(final int old, final int today, final int office) {
         final Visitor user = new Visitor();
         user.ask(today, "POST /login?username=bob");
         assertEquals("bob", user.ask(old, "/me"));
         assertEquals("set", user.ask(old, "/set?kind=text"));
         assertEquals("false", user.ask(old, "/new-id"));
+        user.ask(old, "POST /login?username=bob");
 
         assertEquals("/login", user.copy().ask(office, "/me"));
         assertEquals("bob", user.ask(today, "/me"));
         assertEquals("text", user.ask(today, "/get"));
     }
 
-    private static void gainOwner(final int old, final int today, final int office) {
+    private static void takeOver(final int old, final int today, final int office, final boolean areNameless) {
         final Visitor user = new Visitor();
         user.ask(old, "POST /login?username=bob");
         assertEquals("set", user.ask(today, "/set?kind=text"));
         assertEquals("bob", user.ask(today, "/me"));
-        assertEquals("bob", user.ask(office, "/me"), "a session without an owner is accepted");
+        assertEquals(
+                areNameless ? "bob" : "/login", user.copy().ask(office, "/me"), "the release records no main class");
 
         user.ask(today, "POST /login?username=bob");
         assertEquals("/login", user.copy().ask(office, "/me"));

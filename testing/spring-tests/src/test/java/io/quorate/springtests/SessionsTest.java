@@ -131,12 +131,15 @@ class SessionsTest {
         assertEquals("null", user.ask(port, "/get"));
     }
 
-    @Test
-    void shouldLeaveALoginAloneWhenItsCookieReachesAnotherApplication() {
-        try (ConfigurableApplicationContext office = Shop.builder()
+    @ParameterizedTest
+    @CsvSource({"io.quorate.springtests.Shop, office", "io.quorate.springtests.BackOffice, ''"})
+    void shouldLeaveALoginAloneWhenItsCookieReachesAnotherApplication(final Class<?> main, final String name) {
+        try (ConfigurableApplicationContext office = Shop.builder(main)
+                // Spring finds the factory of a stored ObjectProvider by this ID, so it must differ from the shop's.
+                .initializers(context -> context.setId("office"))
                 .initializers(context ->
                         context.getBeanFactory().registerSingleton("client", quorate.getBean(QuorateClient.class)))
-                .run("--spring.application.name=office")) {
+                .run("--spring.application.name=" + name)) {
             final int port = Shop.portOf(office);
             user.ask(Shop.portOf(quorate), "POST /login?username=customer");
             final String path = "/actuator/sessions/" + user.sessionId();
