@@ -29,6 +29,9 @@ final class LimiterWindowsWriter {
             for (int call = 0; call < 300; call++) {
                 calls(client).tryAcquire("in-blocks");
             }
+        }
+        // A client that closes may return the rest of its block.
+        try (QuorateClient client = QuorateClient.connect(args[0])) {
             Files.writeString(
                     Path.of(args[1], TAKEN_FILE),
                     client.atomic()
