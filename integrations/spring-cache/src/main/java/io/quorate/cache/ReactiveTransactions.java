@@ -1,5 +1,6 @@
 package io.quorate.cache;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -26,16 +27,36 @@ final class ReactiveTransactions {
             if (!manager.isActualTransactionActive() || !manager.isSynchronizationActive()) {
                 return null;
             }
-            for (final TransactionSynchronization each : manager.getSynchronizations()) {
-                if (each instanceof Callbacks own) {
-                    return own.transaction().hasEnded() ? null : own.transaction();
-                }
-            }
-            final Transaction transaction = new Transaction(manager.isCurrentTransactionReadOnly(), true);
-            manager.registerSynchronization(new Callbacks(transaction, executor));
-            return transaction;
+            final Transaction transaction = remembered(shared, manager, executor);
+            return transaction.hasEnded() ? null : transaction;
         }
     }
+
+    /** Spring gives the context a new set of callbacks whenever a transaction begins or resumes, so each set needs only one search. */
+    @SuppressWarnings("ReferenceEquality") // to compare the sets' content would take as long as the search
+    private static Transaction remembered(
+            final TransactionContext shared, final TransactionSynchronizationManager manager, final Executor executor) {
+        final Set<TransactionSynchronization> callbacks = shared.getSynchronizations();
+        if (shared.getResources().get(Known.class) instanceof Known known && known.callbacks() == callbacks) {
+            return known.transaction();
+        }
+        final Transaction transaction = findOrRegister(manager, executor);
+        shared.getResources().put(Known.class, new Known(callbacks, transaction));
+        return transaction;
+    }
+
+    private static Transaction findOrRegister(final TransactionSynchronizationManager manager, final Executor executor) {
+        for (final TransactionSynchronization each : manager.getSynchronizations()) {
+            if (each instanceof Callbacks own) {
+                return own.transaction();
+            }
+        }
+        final Transaction transaction = new Transaction(manager.isCurrentTransactionReadOnly(), true);
+        manager.registerSynchronization(new Callbacks(transaction, executor));
+        return transaction;
+    }
+
+    private record Known(@Nullable Set<TransactionSynchronization> callbacks, Transaction transaction) {}
 
     /** As those of {@link ThreadTransactions}. */
     private record Callbacks(Transaction transaction, Executor executor)

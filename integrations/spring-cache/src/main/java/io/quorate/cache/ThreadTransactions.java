@@ -1,6 +1,7 @@
 package io.quorate.cache;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -14,23 +15,44 @@ final class ThreadTransactions {
                 || !TransactionSynchronizationManager.isSynchronizationActive()) {
             return null;
         }
-        // Spring sets the callbacks aside while their transaction is suspended.
-        for (final TransactionSynchronization each : TransactionSynchronizationManager.getSynchronizations()) {
-            if (each instanceof Callbacks own) {
-                return own.transaction().hasEnded() ? null : own.transaction();
-            }
+        // A resource, since Spring copies and sorts all callbacks for whoever asks for them.
+        if (TransactionSynchronizationManager.getResource(Callbacks.class) instanceof Callbacks own
+                && !own.isCompleted) {
+            return own.transaction.hasEnded() ? null : own.transaction;
         }
         final Transaction transaction =
                 new Transaction(TransactionSynchronizationManager.isCurrentTransactionReadOnly(), false);
-        TransactionSynchronizationManager.registerSynchronization(new Callbacks(transaction));
+        final Callbacks callbacks = new Callbacks(transaction);
+        TransactionSynchronizationManager.registerSynchronization(callbacks);
+        callbacks.resume();
         return transaction;
     }
 
-    private record Callbacks(Transaction transaction) implements TransactionSynchronization {
-        /** The application's callbacks may tell others of the commit, who then read the cache. */
+    private static final class Callbacks implements TransactionSynchronization, PriorityOrdered {
+        private final Transaction transaction;
+
+        /** JTA may complete a transaction on another thread, which cannot unbind the resource. */
+        private volatile boolean isCompleted;
+
+        Callbacks(final Transaction transaction) {
+            this.transaction = transaction;
+        }
+
+        /** The application's callbacks may tell others of the commit, who then read the cache, or may begin a new transaction. */
         @Override
         public int getOrder() {
             return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void suspend() {
+            TransactionSynchronizationManager.unbindResourceIfPossible(Callbacks.class);
+        }
+
+        @Override
+        public void resume() {
+            suspend();
+            TransactionSynchronizationManager.bindResource(Callbacks.class, this);
         }
 
         @Override
@@ -46,6 +68,10 @@ final class ThreadTransactions {
         /** Callbacks that were added during another's {@code afterCommit} get only this call. */
         @Override
         public void afterCompletion(final int status) {
+            isCompleted = true;
+            if (equals(TransactionSynchronizationManager.getResource(Callbacks.class))) {
+                suspend();
+            }
             transaction.end(status == STATUS_COMMITTED);
         }
     }
