@@ -1,9 +1,7 @@
 package io.quorate.cache;
 
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -24,15 +22,20 @@ final class AsyncCall {
     private record Move(AsyncCall call, WriteOrder.Ticket ticket) {}
 
     private final CacheThreads threads;
-    private final Map<String, OpenMisses.FutureMiss> misses = new ConcurrentHashMap<>();
+    private final AnnotatedCall annotated;
     private final Queue<Consumer<Transaction>> earlyRemovals = new ConcurrentLinkedQueue<>();
     private volatile boolean isSubscribed;
     private volatile CompletableFuture<?> lastMove = NO_MOVE;
     private volatile Runnable callerCheck = () -> {};
     private volatile @Nullable Transaction transaction = Transaction.ofThisThread();
 
-    AsyncCall(final CacheThreads threads) {
+    AsyncCall(final CacheThreads threads, final AnnotatedCall annotated) {
         this.threads = threads;
+        this.annotated = annotated;
+    }
+
+    AnnotatedCall annotated() {
+        return annotated;
     }
 
     Executor executor() {
@@ -188,13 +191,5 @@ final class AsyncCall {
         if (call != null) {
             call.callerCheck.run();
         }
-    }
-
-    void addMiss(final String name, final OpenMisses.FutureMiss miss) {
-        misses.put(name, miss);
-    }
-
-    OpenMisses.@Nullable FutureMiss takeMiss(final String name) {
-        return misses.remove(name);
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.cache;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,9 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvisor;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheEvictOperation;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.util.function.SingletonSupplier;
@@ -26,6 +30,8 @@ import org.springframework.util.function.SingletonSupplier;
  *
  * <p>Spring puts and evicts wherever such a result ends, which may be an event loop or a thread of the client. A write in the background
  * would break the guarantee of evicts. So the result moves, and its caller still gets it only after the write.
+ *
+ * <p>Every cached method, also one that blocks, runs as an {@link AnnotatedCall}.
  */
 final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
 
@@ -54,13 +60,11 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
 
     private @Nullable Object invoke(final MethodInterceptor caching, final MethodInvocation method) throws Throwable {
         final Optional<CacheThreads> threads = isAsync(method.getMethod()) ? executor.obtain() : Optional.empty();
+        final AnnotatedCall annotated = new AnnotatedCall(() -> onlyLoads(caching, method));
         if (threads.isEmpty()) {
-            // It may be called by a key expression of another method.
-            return AsyncCall.current() == null
-                    ? caching.invoke(method)
-                    : AsyncCall.callIn(null, () -> caching.invoke(method));
+            return AnnotatedCall.callIn(annotated, () -> caching.invoke(new Invocation(method, null)));
         }
-        final AsyncCall call = new AsyncCall(threads.get());
+        final AsyncCall call = new AsyncCall(threads.get(), annotated);
         if (KotlinDetector.isSuspendingFunction(method.getMethod())) {
             ReactorResults.joinCoroutine(method, call);
         }
@@ -94,12 +98,24 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
         return result;
     }
 
-    private static boolean evictsAfterwards(final MethodInterceptor caching, final MethodInvocation method) {
+    private static Optional<Collection<CacheOperation>> operationsOf(
+            final MethodInterceptor caching, final MethodInvocation method) {
         return Optional.ofNullable(
                         caching instanceof CacheAspectSupport aspect ? aspect.getCacheOperationSource() : null)
                 .map(source -> source.getCacheOperations(
                         method.getMethod(),
-                        AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(method.getThis()))))
+                        AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(method.getThis()))));
+    }
+
+    private static boolean onlyLoads(final MethodInterceptor caching, final MethodInvocation method) {
+        return operationsOf(caching, method)
+                .map(operations -> operations.stream().anyMatch(CacheableOperation.class::isInstance)
+                        && operations.stream().noneMatch(CachePutOperation.class::isInstance))
+                .orElse(false);
+    }
+
+    private static boolean evictsAfterwards(final MethodInterceptor caching, final MethodInvocation method) {
+        return operationsOf(caching, method)
                 .map(operations -> operations.stream()
                         .anyMatch(operation ->
                                 operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation()))
@@ -149,11 +165,15 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
         }
     }
 
-    private record Invocation(MethodInvocation method, AsyncCall call) implements MethodInvocation {
+    /** {@code call} is null for a method that blocks. */
+    private record Invocation(MethodInvocation method, @Nullable AsyncCall call) implements MethodInvocation {
 
         @Override
         public @Nullable Object proceed() throws Throwable {
-            final Object result = AsyncCall.callIn(null, method::proceed);
+            final Object result = AnnotatedCall.callIn(null, method::proceed);
+            if (call == null) {
+                return result;
+            }
             if (result instanceof CompletableFuture<?> stage) {
                 final CompletableFuture<?> future = stage.toCompletableFuture();
                 return future.isDone() ? stage : moved(future, call.new Results(UnaryOperator.identity()));

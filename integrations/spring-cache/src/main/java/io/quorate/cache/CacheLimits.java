@@ -13,6 +13,7 @@ final class CacheLimits {
 
     private static final Duration MILLISECOND = Duration.ofMillis(1);
     private static final Duration DAY = Duration.ofDays(1);
+    private static final Duration SHORTEST_RESERVATION = Duration.ofMinutes(10);
     private static final Duration LONGEST_TTL = Duration.ofDays(36_500);
     private static final Duration SHORTEST_STALENESS = Duration.ofMillis(50);
     private static final DataSize SMALLEST_SIZE = DataSize.ofKilobytes(4);
@@ -30,6 +31,11 @@ final class CacheLimits {
 
     static Duration nearestTtl(final Duration time) {
         return Collections.max(List.of(MILLISECOND, Collections.min(List.of(time, LONGEST_TTL))));
+    }
+
+    /** A load that outlasts its reservation is not stored. But a miss that has no put leaves it behind, where it takes space. */
+    static Duration reservationFor(final Duration ttl) {
+        return Collections.max(List.of(SHORTEST_RESERVATION, Collections.min(List.of(ttl, DAY))));
     }
 
     static Duration loadWait(final String name, final Duration time) {

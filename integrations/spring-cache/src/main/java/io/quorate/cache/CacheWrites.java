@@ -3,12 +3,13 @@ package io.quorate.cache;
 import io.quorate.AtomicFate;
 import io.quorate.AtomicKeys;
 import io.quorate.AtomicResult;
+import io.quorate.AtomicValue;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
-import io.quorate.error.ValidationException;
 import io.quorate.version.Version;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +22,11 @@ final class CacheWrites {
     /** Too short to be an entry. */
     private static final byte[] MARK = {0};
 
-    /** Short, since what an expired value leaves behind does as well. */
-    static final Duration MARK_TTL = Duration.ofSeconds(10);
+    /** Too short to be an entry, also for releases that do not know it. */
+    private static final byte[] RESERVATION = {1};
+
+    /** Short, since what an expired value leaves behind does as well. Transactions of 0.10.0 count on this time. */
+    private static final Duration MARK_TTL = Duration.ofSeconds(10);
 
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -86,18 +90,35 @@ final class CacheWrites {
     Replacement replace(final byte[] key, final byte[] value, final Duration ttl, final @Nullable Version expected) {
         try {
             if (!isPaused()) {
-                final AtomicKeys view = cache.withTtl(ttl);
-                final AtomicResult result =
-                        expected == null ? view.putIfAbsent(key, value) : view.replace(key, value, expected);
-                return result.applied() ? Replacement.DONE : Replacement.CHANGED_MEANWHILE;
+                return compareAndSet(key, value, ttl, expected).applied() ? Replacement.DONE : Replacement.CHANGED_MEANWHILE;
             }
         } catch (final InDoubtException e) {
             tolerate(e);
             return keys.fateOf(e) == AtomicFate.APPLIED ? Replacement.DONE : Replacement.CHANGED_MEANWHILE;
-        } catch (final OverloadedException | ValidationException e) {
+        } catch (final QuorateException e) {
             tolerate(e);
         }
         return Replacement.REFUSED;
+    }
+
+    static boolean isReservation(final AtomicValue value) {
+        return Arrays.equals(value.bytes(), RESERVATION);
+    }
+
+    /** Puts a reservation in the place of what a get has seen, unless the key has changed. Returns the last that it knows of the key. */
+    AtomicValue reserve(final byte[] key, final AtomicValue seen, final Duration ttl) {
+        try {
+            return isPaused() ? seen : compareAndSet(key, RESERVATION, ttl, seen.version()).value();
+        } catch (final QuorateException e) {
+            tolerate(e);
+            return seen;
+        }
+    }
+
+    private AtomicResult compareAndSet(
+            final byte[] key, final byte[] value, final Duration ttl, final @Nullable Version expected) {
+        final AtomicKeys view = cache.withTtl(ttl);
+        return expected == null ? view.putIfAbsent(key, value) : view.replace(key, value, expected);
     }
 
     /** Gives a key a version if it has none. Returns that, or null. */

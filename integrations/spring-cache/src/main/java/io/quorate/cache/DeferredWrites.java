@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,15 +20,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Without a commit, the keys of its puts are evicted: a method may have changed data that the rollback does not restore. A write that comes
  * after the end, as that of a slow future does, is treated in the same way at once.
  *
- * <p>A <em>load</em> is a put that follows a miss. That may also be a {@code @CachePut} after a miss that had no put, so a load that cannot be
- * stored at the commit evicts its key too.
+ * <p>A put that follows a miss is stored as it is outside a transaction, only later. It may also be a write, so if the transaction cannot keep its
+ * value, it evicts its key.
  */
 final class DeferredWrites implements WritePath {
     /** A batch job may load a whole table in one transaction. */
     static final long MAX_BYTES = 16 << 20;
-
-    /** Half, since the clocks of the nodes differ. */
-    static final long MAX_HOLD_NS = CacheWrites.MARK_TTL.toNanos() / 2;
 
     private static final int BYTES_PER_PUT = 512;
 
@@ -44,10 +40,9 @@ final class DeferredWrites implements WritePath {
             Entries.Address address,
             @Nullable Put put,
             Entries.@Nullable Found basis,
-            boolean isWritten,
-            long sinceNs) {
+            boolean isWritten) {
         static Pending removal(final Object key, final Entries.Address address) {
-            return new Pending(key, address, null, null, true, 0);
+            return new Pending(key, address, null, null, true);
         }
     }
 
@@ -56,7 +51,6 @@ final class DeferredWrites implements WritePath {
     private final Transaction transaction;
     private final Direct direct;
     private final LateFailures failures;
-    private final LongSupplier clockNs;
 
     /** Keeps a late write behind those of the end. Readers do not take it. */
     private final Lock sending = new ReentrantLock();
@@ -69,12 +63,10 @@ final class DeferredWrites implements WritePath {
     DeferredWrites(
             final Transaction transaction,
             final Direct direct,
-            final LateFailures failures,
-            final LongSupplier clockNs) {
+            final LateFailures failures) {
         this.transaction = transaction;
         this.direct = direct;
         this.failures = failures;
-        this.clockNs = clockNs;
     }
 
     @Override
@@ -91,7 +83,7 @@ final class DeferredWrites implements WritePath {
                 && own.basis() != null
                 && own.address().equals(address)
                 && own.basis().isOfSameWritesAs(found)
-                && wouldShowWrites(own, own.basis())) {
+                && found.version() != null) {
             return found.withValue(own.put().content().bytes());
         }
         return found.missIf(holds(address));
@@ -130,7 +122,7 @@ final class DeferredWrites implements WritePath {
     private synchronized void hold(final Put put, final Entries.Found basis) {
         final boolean fits = bytes + sizeOf(put) <= MAX_BYTES;
         hold(new Pending(
-                put.key(), put.address(), fits ? put : null, basis, isWritten(put.address()), clockNs.getAsLong()));
+                put.key(), put.address(), fits ? put : null, basis, isWritten(put.address())));
     }
 
     private synchronized void hold(final Pending write) {
@@ -245,21 +237,15 @@ final class DeferredWrites implements WritePath {
         // A load after the transaction's own evict or clear may still have come before the change of the data.
         if (put != null
                 && basis != null
-                && wouldShowWrites(write, basis)
                 && (put.miss() == null || !(write.isWritten() || followsClear))) {
             if (!followsClear) {
-                return () -> direct.putUnlessWritten(put, basis);
+                return put.miss() == null ? () -> direct.putOrEvict(put, basis) : () -> direct.put(put);
             }
             if (cleared != null && cleared.equals(basis.generation())) {
-                return () -> direct.putUnlessWritten(
+                return () -> direct.putOrEvict(
                         put, new Entries.Found(direct.writer().generation(), null, basis.version()));
             }
         }
         return write.isWritten() || !followsClear ? () -> direct.evict(write.key(), write.address()) : () -> {};
-    }
-
-    /** The mark of somebody else's evict expires, after which an absent key looks as if nobody had written it. */
-    private boolean wouldShowWrites(final Pending write, final Entries.Found basis) {
-        return basis.version() != null || clockNs.getAsLong() - write.sinceNs() < MAX_HOLD_NS;
     }
 }

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An entry also carries a hash of its key's fingerprint and of its <em>owner</em>, and is a miss for any other. So an application without
  * an owner misses the entries that have one, and the other way round. The owner is no part of the name, so evicts and clears reach every entry.
+ *
+ * <p>A load may replace only the version that its key had at the miss, so every write in between stops it. An absent key has no version, and what an
+ * evict leaves soon expires. So a miss gives such a key a <em>reservation</em>, which all misses share until the key's next write.
  */
 final class Entries {
     private static final byte FORMAT = 1;
@@ -51,6 +54,8 @@ final class Entries {
             @Nullable Version generation,
             byte @Nullable [] value,
             @Nullable Version version) {
+        /** Stands for a get that has failed, or that Spring has left out. */
+        static final Found UNKNOWN = new Found(null, null, null);
 
         Found missIf(final boolean isMiss) {
             return isMiss ? withValue(null) : this;
@@ -81,6 +86,7 @@ final class Entries {
     private final CacheWrites writes;
     private final PendingRemovals removals;
     private final KeyConverters converters;
+    private final Duration reservationTtl;
     private final String identity;
 
     /** Empty for none. */
@@ -109,6 +115,7 @@ final class Entries {
         this.writes = writes;
         this.removals = removals;
         this.converters = configuration.converters();
+        this.reservationTtl = CacheLimits.reservationFor(configuration.fixedTtl());
         this.identity = CacheKey.join(Stream.of(prefix, cache));
         this.owner = owner;
         this.tagOfPlainKeys = owner.isEmpty() ? new byte[FINGERPRINT_BYTES] : tagOf("");
@@ -161,9 +168,10 @@ final class Entries {
         }
     }
 
+    /** A miss reserves the key. */
     Found get(final Address address) {
         final boolean isMiss = isBeingRemoved(address);
-        return found(address, Stored.of(keys.getAllBytes(keysOf(address)))).missIf(isMiss);
+        return foundOrReserved(address, Stored.of(keys.getAllBytes(keysOf(address)))).missIf(isMiss);
     }
 
     /**
@@ -172,16 +180,15 @@ final class Entries {
      */
     Found getToReplace(final Address address) {
         final Stored stored = Stored.of(keys.getAllBytes(keysOf(address)));
-        return found(
-                address,
-                valueOf(address, stored) != null ? stored : new Stored(keys.get(generationKey), stored.entry()));
+        final Version generation = stored.generation().version();
+        return found(address, valueOf(address, stored) != null ? generation : generation(), stored.entry());
     }
 
     CompletableFuture<Found> getLater(final Address address, final Executor executor) {
         final boolean isMiss = isBeingRemoved(address);
-        // Never on the caller's thread, since it may create the generation.
+        // Never on the caller's thread, since a miss writes.
         return read(address)
-                .thenApplyAsync(stored -> found(address, stored).missIf(isMiss), executor)
+                .thenApplyAsync(stored -> foundOrReserved(address, stored).missIf(isMiss), executor)
                 .exceptionallyComposeAsync(CompletableFuture::failedFuture, executor);
     }
 
@@ -197,18 +204,36 @@ final class Entries {
         return List.of(generationKey, bytesOf(address.name()));
     }
 
-    private Found found(final Address address, final Stored stored) {
-        final Version generation = stored.generation().version();
+    private Found foundOrReserved(final Address address, final Stored stored) {
+        final Version read = stored.generation().version();
         // A missing one is created now, so that a clear during the caller's load ends what that puts.
-        return new Found(
-                generation == null ? newGeneration() : generation,
-                valueOf(address, stored),
-                stored.entry().version());
+        final Version generation = read == null ? newGeneration() : read;
+        final AtomicValue entry = stored.entry();
+        if (generation != null && needsReservation(entry, generation)) {
+            return found(address, generation, writes.reserve(bytesOf(address.name()), entry, reservationTtl));
+        }
+        return found(address, generation, entry);
+    }
+
+    /** An entry that is not cleared stays, since it may be a hit for another owner or key. */
+    private static boolean needsReservation(final AtomicValue entry, final Version generation) {
+        final byte[] bytes = entry.bytes();
+        if (bytes == null || bytes.length < HEADER_BYTES) {
+            return !CacheWrites.isReservation(entry);
+        }
+        final ByteBuffer header = ByteBuffer.wrap(bytes);
+        return header.get() == FORMAT && new Version(header.getLong(), header.getLong()).compareTo(generation) < 0;
+    }
+
+    private Found found(final Address address, final @Nullable Version generation, final AtomicValue entry) {
+        return new Found(generation, valueOf(address, generation, entry.bytes()), entry.version());
     }
 
     private byte @Nullable [] valueOf(final Address address, final Stored stored) {
-        final Version generation = stored.generation().version();
-        final byte[] bytes = stored.entry().bytes();
+        return valueOf(address, stored.generation().version(), stored.entry().bytes());
+    }
+
+    private byte @Nullable [] valueOf(final Address address, final @Nullable Version generation, final byte @Nullable [] bytes) {
         if (generation != null
                 && bytes != null
                 && bytes.length >= HEADER_BYTES
@@ -230,7 +255,8 @@ final class Entries {
     }
 
     /** Returns false if the key has lost its entry instead. */
-    boolean put(final Address address, final @Nullable Version generation, final Content content) {
+    boolean put(final Address address, final Content content) {
+        final Version generation = generation();
         if (generation == null) {
             evict(address);
             return false;
@@ -250,21 +276,12 @@ final class Entries {
                         miss.version());
     }
 
-    /**
-     * Puts a value that was loaded long ago, unless the key was written since its miss. Spring does not tell a load from a {@code @CachePut}
-     * that follows a miss, so a different value does not stay either. Returns false if the nodes refuse the value, and the key has lost its
-     * entry instead.
-     */
-    boolean putUnlessWritten(final Address address, final Found miss, final Content content) {
-        final CacheWrites.Replacement end = replace(address, miss, content);
-        if (end == CacheWrites.Replacement.REFUSED
-                || (end == CacheWrites.Replacement.CHANGED_MEANWHILE && holdsOtherThan(address, content))) {
-            evict(address);
-        }
-        return end != CacheWrites.Replacement.REFUSED;
+    /** Puts a value unless the key has been written since a {@link #get}. It refuses if that found no version, since an evict may leave none either. */
+    CacheWrites.Replacement putUnlessWritten(final Address address, final Found basis, final Content content) {
+        return basis.version() == null ? CacheWrites.Replacement.REFUSED : replace(address, basis, content);
     }
 
-    private boolean holdsOtherThan(final Address address, final Content content) {
+    boolean holdsOtherThan(final Address address, final Content content) {
         final byte[] present = getToReplace(address).value();
         return present != null && !Arrays.equals(present, content.bytes());
     }

@@ -1,11 +1,11 @@
 package io.quorate.cache;
 
+import io.quorate.error.QuorateException;
 import io.quorate.version.Version;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The puts, evicts and clears of one cache. They block, keep the {@link WriteOrder}, and leave {@link PendingRemovals} if they throw. */
+/** The puts, evicts and clears of one cache. They block. All but loads keep the {@link WriteOrder}, and leave {@link PendingRemovals} if they throw. */
 final class EntryWriter {
     private final Entries entries;
     private final PendingRemovals removals;
@@ -18,17 +18,43 @@ final class EntryWriter {
     }
 
     /** Returns false if the key has lost its entry instead. */
-    boolean put(
-            final Entries.Address address,
-            final Supplier<@Nullable Version> generation,
-            final Entries.Content content) {
-        return write(
-                address.name(), () -> entries.put(address, generation.get(), content), () -> entries.evict(address));
+    boolean put(final Entries.Address address, final Entries.Content content) {
+        return write(address.name(), () -> entries.put(address, content), () -> entries.evict(address));
     }
 
-    boolean putUnlessWritten(final Entries.Address address, final Entries.Found miss, final Entries.Content content) {
-        return write(
-                address.name(), () -> entries.putUnlessWritten(address, miss, content), () -> entries.evict(address));
+    /** For the write of a transaction. Returns false if the key has lost its entry instead. */
+    boolean putOrEvict(final Entries.Address address, final Entries.Found basis, final Entries.Content content) {
+        final BooleanSupplier put = () -> {
+            final boolean isStored = entries.putUnlessWritten(address, basis, content) == CacheWrites.Replacement.DONE;
+            if (!isStored) {
+                // A load that has begun since may have read the old data, so its reservation must end too.
+                entries.evict(address);
+            }
+            return isStored;
+        };
+        return write(address.name(), put, () -> entries.evict(address));
+    }
+
+    /** A load's value may be older than any other write. So it takes the place of none, neither in the order nor among the pending removals. */
+    CacheWrites.Replacement putLoaded(
+            final Entries.Address address, final Entries.Found miss, final Entries.Content content) {
+        return entries.putUnlessWritten(address, miss, content);
+    }
+
+    /** For a put that may be a load or a write. If it is not stored, no other value stays either. */
+    CacheWrites.Replacement putAfterMiss(
+            final Entries.Address address, final Entries.Found miss, final Entries.Content content) {
+        try {
+            final CacheWrites.Replacement end = putLoaded(address, miss, content);
+            if (end == CacheWrites.Replacement.REFUSED
+                    || (end == CacheWrites.Replacement.CHANGED_MEANWHILE && entries.holdsOtherThan(address, content))) {
+                evict(address);
+            }
+            return end;
+        } catch (final QuorateException e) {
+            evictLater(address);
+            throw e;
+        }
     }
 
     void evict(final Entries.Address address) {
@@ -40,7 +66,7 @@ final class EntryWriter {
         removals.add(address.name(), () -> entries.evict(address));
     }
 
-    /** What a later {@link #putUnlessWritten} expects. */
+    /** What a later {@link #putOrEvict} expects. */
     Entries.Found read(final Entries.Address address) {
         return entries.get(address);
     }

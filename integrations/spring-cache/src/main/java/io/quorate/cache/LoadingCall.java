@@ -62,7 +62,7 @@ final class LoadingCall {
     }
 
     private CompletableFuture<Object> takeTurn(final Entries.Found miss, final long endedBeforeMiss) {
-        final SharedLoads.Turn turn = loads.beginOrJoin(address, miss.generation(), outer);
+        final SharedLoads.Turn turn = loads.beginOrJoin(address, miss, outer);
         if (turn instanceof SharedLoads.Wait wait) {
             return caller.after(wait.outcome(), outcome -> afterWait(outcome, miss));
         }
@@ -90,7 +90,7 @@ final class LoadingCall {
     }
 
     private CompletableFuture<Object> loadAlone(final Entries.Found miss) {
-        return loads.beginAlone(address, miss.generation(), outer).run(load -> load(load, miss));
+        return loads.beginAlone(address, miss, outer).run(load -> load(load, miss));
     }
 
     private CompletableFuture<Object> load(final SharedLoads.Load load, final Entries.Found miss) {
@@ -104,7 +104,7 @@ final class LoadingCall {
         if (keys.admits(key, !entries.addressOf(key).equals(address))) {
             load.share(content.bytes());
             path.put(new WritePath.Put(
-                    key, value, address, content, miss, load.hasCleared() ? entries::generation : load::generation));
+                    key, value, address, content, miss, true));
         } else {
             load.keepToItself();
         }

@@ -275,6 +275,10 @@ public final class QuorateCacheConfiguration {
                 : Objects.requireNonNull(prefix.apply(name), "the function of computePrefixWith has returned null");
     }
 
+    Duration fixedTtl() {
+        return settings.ttl;
+    }
+
     Duration ttlOf(final Object key, final @Nullable Object value) {
         final Duration own = settings.ttlFunction.apply(key, value);
         return own == null || own.isZero() || own.isNegative() ? settings.ttl : CacheLimits.nearestTtl(own);

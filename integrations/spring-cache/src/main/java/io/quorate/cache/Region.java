@@ -1,12 +1,10 @@
 package io.quorate.cache;
 
 import io.quorate.error.QuorateException;
-import io.quorate.version.Version;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of a cache under one prefix. Outside a transaction, every write has taken effect when it returns. Results are as {@link CacheValues} decodes them. */
@@ -54,7 +52,7 @@ final class Region {
     @Nullable
     Object get(final Object key) {
         final Entries.Address address = entries.addressOf(key);
-        final Consumer<OpenMisses.Reading> onMiss = reading -> misses.addForThisThread(address.name(), reading);
+        final Consumer<Entries.Found> onMiss = found -> misses.addForThisThread(address.name(), found);
         final WritePath path = paths.current();
         try {
             final Object local = path.holds(address) ? null : hit(entries.localValue(address));
@@ -69,9 +67,10 @@ final class Region {
     CompletableFuture<Optional<Object>> getLater(final Object key) {
         final Entries.Address address = entries.addressOf(key);
         final OpenMisses.FutureCall call = new OpenMisses.FutureCall();
-        final AsyncCall annotated = AsyncCall.current();
-        final Consumer<OpenMisses.Reading> onMiss =
-                reading -> misses.addForFuture(address.name(), reading, call, annotated);
+        final AsyncCall async = AsyncCall.current();
+        final AnnotatedCall annotated = AnnotatedCall.current();
+        final Consumer<Entries.Found> onMiss =
+                found -> misses.addForFuture(address.name(), found, call, annotated);
         final CompletableFuture<Optional<Object>> result = new CompletableFuture<>();
         final WritePath path = paths.current();
         final CompletableFuture<Optional<byte[]>> copy = path.holds(address)
@@ -84,9 +83,9 @@ final class Region {
                                 .thenApply(found -> Optional.ofNullable(
                                         hitOrMiss(key, address, path.asSeen(address, found), onMiss))))
                 .whenComplete((value, error) -> {
-                    AsyncCall.checkCallerOf(annotated);
+                    AsyncCall.checkCallerOf(async);
                     if (error == null) {
-                        call.continueHere(() -> AsyncCall.runIn(annotated, () -> result.complete(value)));
+                        call.continueHere(() -> AsyncCall.runIn(async, () -> result.complete(value)));
                     } else {
                         noteFailure(key, address, error, onMiss);
                         result.completeExceptionally(error);
@@ -107,14 +106,12 @@ final class Region {
             final Object key,
             final Entries.Address address,
             final Entries.Found found,
-            final Consumer<OpenMisses.Reading> onMiss) {
+            final Consumer<Entries.Found> onMiss) {
         final Object value = hit(found.value());
         if (value == null) {
             counts.misses().increment();
             keys.noteMiss(key, address);
-            if (found.generation() != null) {
-                onMiss.accept(new OpenMisses.Generation(found.generation(), found.version()));
-            }
+            onMiss.accept(found.withValue(null));
         }
         return value;
     }
@@ -123,10 +120,10 @@ final class Region {
             final Object key,
             final Entries.Address address,
             final Throwable error,
-            final Consumer<OpenMisses.Reading> onMiss) {
+            final Consumer<Entries.Found> onMiss) {
         final QuorateException timeout = Outage.timeoutIn(error);
         keys.noteMiss(key, address);
-        onMiss.accept(OpenMisses.NoGeneration.FAILED);
+        onMiss.accept(Entries.Found.UNKNOWN);
         if (timeout != null) {
             outage.begin(timeout, () -> entries.read(address));
         }
@@ -138,9 +135,17 @@ final class Region {
 
     void put(final Object key, final @Nullable Object value) {
         final Entries.Address address = entries.addressOf(key);
-        final OpenMisses.Reading miss = misses.take(address.name());
+        final AnnotatedCall annotated = AnnotatedCall.current();
+        final boolean isLoad = annotated != null && annotated.onlyLoads();
+        final Entries.Found taken = misses.take(address.name(), annotated);
+        // For an asynchronous method, Spring may look into only the first of its caches.
+        final Entries.Found miss = isLoad && taken == null ? Entries.Found.UNKNOWN : taken;
         final boolean isCacheable = keys.admitsPut(key, address);
-        final Supplier<@Nullable Version> generation = generationAfter(miss);
+        if (miss != null && miss.generation() == null) {
+            // A load's put fails here, where no removal follows. Otherwise an outage would remove every entry that was
+            // read in it.
+            outage.failIfLasting();
+        }
         final WritePath path = paths.current();
         final Entries.Content content;
         try {
@@ -150,29 +155,11 @@ final class Region {
             throw e;
         }
         if (isCacheable) {
-            path.put(new WritePath.Put(key, value, address, content, foundBy(miss), generation));
+            path.put(new WritePath.Put(key, value, address, content, miss, isLoad));
         } else {
             // This may be a @CachePut, whose older value must not stay.
             path.evict(key, address);
         }
-    }
-
-    private static Entries.@Nullable Found foundBy(final OpenMisses.Reading miss) {
-        if (miss instanceof OpenMisses.Generation read) {
-            return new Entries.Found(read.version(), null, read.ofEntry());
-        }
-        return miss == OpenMisses.NoGeneration.FAILED ? new Entries.Found(null, null, null) : null;
-    }
-
-    private Supplier<@Nullable Version> generationAfter(final OpenMisses.Reading miss) {
-        if (miss == OpenMisses.NoGeneration.FAILED) {
-            // A load's put fails here, where no removal follows. Otherwise an outage would remove every entry that was
-            // read in it.
-            outage.failIfLasting();
-            final Version present = entries.generation();
-            return () -> present;
-        }
-        return miss instanceof OpenMisses.Generation read ? read::version : entries::generation;
     }
 
     /** Returns the present value, or null if there was none. */
@@ -190,7 +177,7 @@ final class Region {
         final Object present =
                 values.decode(path.asSeen(address, entries.get(address)).value());
         if (present == null) {
-            path.put(new WritePath.Put(key, value, address, content, null, entries::generation));
+            path.put(new WritePath.Put(key, value, address, content, null, false));
         }
         return present;
     }
@@ -219,6 +206,7 @@ final class Region {
         final Entries.Address address = entries.addressOf(key);
         paths.repeatInSubscribersTransaction(writes -> writes.evictAtEnd(key, address));
         paths.current().evict(key, address);
+        misses.forgetOfThisThread(address.name());
         counts.removals().increment();
     }
 
@@ -226,6 +214,5 @@ final class Region {
         paths.repeatInSubscribersTransaction(DeferredWrites::clearAtEnd);
         paths.current().clear();
         misses.forgetOfThisThread();
-        loads.noteClearByThisThread();
     }
 }

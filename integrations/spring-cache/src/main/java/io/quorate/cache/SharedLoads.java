@@ -20,8 +20,8 @@ final class SharedLoads {
     /** The load whose loader runs on this thread, in whatever cache. */
     private static final ThreadLocal<@Nullable Load> CURRENT = new ThreadLocal<>();
 
-    /** A caller that has come after a clear must not get what was loaded before it. */
-    private record Key(Entries.Address address, @Nullable Version generation) {}
+    /** A caller that has come after an evict or a clear must not get what was loaded before it. */
+    private record Key(Entries.Address address, @Nullable Version generation, @Nullable Version version) {}
 
     private final Map<Key, Load> running = new ConcurrentHashMap<>();
     private final AtomicLongArray endedCounts = new AtomicLongArray(STRIPES);
@@ -60,21 +60,9 @@ final class SharedLoads {
         /** The loads that its loader has begun or joined. */
         private final Set<Load> needed = ConcurrentHashMap.newKeySet();
 
-        private volatile boolean hasCleared;
-
         private Load(final Key key, final @Nullable Load outer) {
             this.key = key;
             this.outer = outer;
-        }
-
-        @Nullable
-        Version generation() {
-            return key.generation();
-        }
-
-        /** Whether its own loader has cleared the cache. */
-        boolean hasCleared() {
-            return hasCleared;
         }
 
         CompletableFuture<Object> run(final Function<Load, CompletableFuture<Object>> work) {
@@ -131,18 +119,14 @@ final class SharedLoads {
                         return NoValue.READ_AGAIN;
                     }));
         }
-
-        private SharedLoads owner() {
-            return SharedLoads.this;
-        }
     }
 
     static @Nullable Load current() {
         return CURRENT.get();
     }
 
-    Turn beginOrJoin(final Entries.Address address, final @Nullable Version generation, final @Nullable Load outer) {
-        final Load own = beginAlone(address, generation, outer);
+    Turn beginOrJoin(final Entries.Address address, final Entries.Found miss, final @Nullable Load outer) {
+        final Load own = beginAlone(address, miss, outer);
         final Load other = running.putIfAbsent(own.key, own);
         if (other == null) {
             return own;
@@ -159,16 +143,8 @@ final class SharedLoads {
     }
 
     /** A load that nobody can join. */
-    Load beginAlone(final Entries.Address address, final @Nullable Version generation, final @Nullable Load outer) {
-        return new Load(new Key(address, generation), outer);
-    }
-
-    void noteClearByThisThread() {
-        for (Load load = current(); load != null; load = load.outer) {
-            if (equals(load.owner())) {
-                load.hasCleared = true;
-            }
-        }
+    Load beginAlone(final Entries.Address address, final Entries.Found miss, final @Nullable Load outer) {
+        return new Load(new Key(address, miss.generation(), miss.version()), outer);
     }
 
     /** If it has changed since before a miss, a load may have stored the value meanwhile. */

@@ -1,7 +1,5 @@
 package io.quorate.cache;
 
-import io.quorate.version.Version;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** How the writes of a call reach the cluster: {@linkplain Direct at once}, or {@linkplain DeferredWrites after its transaction}. */
@@ -9,7 +7,8 @@ interface WritePath {
     /**
      * A value as it was at its put. The key and the value themselves are only for the error handler.
      *
-     * @param miss what the get before it has found; null unless it ends a load
+     * @param miss what the get before it has found; null if it follows no miss
+     * @param isLoad whether it is known to end a load. Any other put after a miss may also be a write
      */
     record Put(
             Object key,
@@ -17,7 +16,7 @@ interface WritePath {
             Entries.Address address,
             Entries.Content content,
             Entries.@Nullable Found miss,
-            Supplier<@Nullable Version> generation) {}
+            boolean isLoad) {}
 
     /** Whether the caller may have to see something else under a key than everybody does. */
     boolean holds(Entries.Address address);
@@ -56,11 +55,20 @@ interface WritePath {
 
         @Override
         public void put(final Put put) {
-            counts.countPut(writer.put(put.address(), put.generation(), put.content()));
+            final Entries.Found miss = put.miss();
+            if (miss == null) {
+                counts.countPut(writer.put(put.address(), put.content()));
+                return;
+            }
+            final CacheWrites.Replacement end = put.isLoad()
+                    ? writer.putLoaded(put.address(), miss, put.content())
+                    : writer.putAfterMiss(put.address(), miss, put.content());
+            // To lose a race says nothing about the nodes' space, which is what dropped puts tell of.
+            counts.countPut(end != CacheWrites.Replacement.REFUSED);
         }
 
-        void putUnlessWritten(final Put put, final Entries.Found miss) {
-            counts.countPut(writer.putUnlessWritten(put.address(), miss, put.content()));
+        void putOrEvict(final Put put, final Entries.Found basis) {
+            counts.countPut(writer.putOrEvict(put.address(), basis, put.content()));
         }
 
         @Override

@@ -29,6 +29,6 @@ final class WritePaths {
     }
 
     private DeferredWrites writesOf(final Transaction transaction) {
-        return transaction.writesOf(this, same -> new DeferredWrites(same, direct, failures, System::nanoTime));
+        return transaction.writesOf(this, same -> new DeferredWrites(same, direct, failures));
     }
 }

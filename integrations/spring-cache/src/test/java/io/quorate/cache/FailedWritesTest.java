@@ -88,7 +88,7 @@ class FailedWritesTest {
                     "",
                     QuorateCacheConfiguration.defaultCacheConfig());
             final Entries.Address address = entries.addressOf("k");
-            entries.put(address, entries.generation(), new Entries.Content(new byte[1], Duration.ofHours(1)));
+            entries.put(address, new Entries.Content(new byte[1], Duration.ofHours(1)));
 
             for (final String name : List.of(address.name(), entries.generationName())) {
                 assertEquals(1, entries.get(address).value().length);

@@ -141,7 +141,7 @@ class OwnersTest {
                 QuorateCacheConfiguration.defaultCacheConfig());
         final Entries.Address address = entries.addressOf("k");
         final Version generation = entries.generation();
-        entries.put(address, generation, new Entries.Content(new byte[0], Duration.ofHours(1)));
+        entries.put(address, new Entries.Content(new byte[0], Duration.ofHours(1)));
 
         final ByteBuffer cachedNull = ByteBuffer.allocate(33)
                 .put((byte) 1)

@@ -332,13 +332,10 @@ class QuorateCacheTest {
     void shouldKeepWhatAThreadPutsWhenItHasClearedTheCacheItself() {
         assertNull(cache.get("blocking"));
         assertNull(cache.retrieve("future").join());
-        cache.get("sync", () -> {
-            cache.clear();
-            return "new";
-        });
+        cache.clear();
         cache.put("blocking", "new");
         cache.put("future", "new");
-        List.of("blocking", "future", "sync").forEach(key -> assertEquals("new", other.get(key, String.class), key));
+        List.of("blocking", "future").forEach(key -> assertEquals("new", other.get(key, String.class), key));
 
         cache.retrieve("continued")
                 .thenRun(() -> {
@@ -377,11 +374,11 @@ class QuorateCacheTest {
     void shouldForgetAFuturesMissWhenItsPutIsLongOverdue() {
         final AtomicLong clockNs = new AtomicLong();
         final OpenMisses misses = new OpenMisses(clockNs::get);
-        final OpenMisses.Reading later = new OpenMisses.Generation(new Version(2, 1), null);
-        misses.addForFuture("k", new OpenMisses.Generation(new Version(1, 1), null), new OpenMisses.FutureCall(), null);
+        final Entries.Found later = new Entries.Found(new Version(2, 1), null, null);
+        misses.addForFuture("k", new Entries.Found(new Version(1, 1), null, null), new OpenMisses.FutureCall(), null);
         clockNs.set(TimeUnit.SECONDS.toNanos(11));
         misses.addForFuture("k", later, new OpenMisses.FutureCall(), null);
-        assertEquals(later, misses.take("k"));
+        assertEquals(later, misses.take("k", null));
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -334,36 +333,6 @@ class TransactionsTest {
             }
         });
         assertNull(shared());
-    }
-
-    @Test
-    void shouldDropALoadWhenTheMarkOfAnEvictMayHaveExpired() {
-        final PendingRemovals removals = new PendingRemovals(Runnable::run, System::nanoTime);
-        final Entries entries = new Entries(
-                client,
-                new CacheWrites(client.atomic()),
-                removals,
-                "",
-                "prices",
-                "",
-                QuorateCacheConfiguration.defaultCacheConfig());
-        final WritePath.Direct direct = new WritePath.Direct(
-                new EntryWriter(entries, removals, new CacheThreads(client, null)), new CacheCounts());
-        final Entries.Address address = entries.addressOf("k");
-        final Entries.Content content = new Entries.Content(new byte[0], Duration.ofHours(1));
-        for (final long heldNs : List.of(DeferredWrites.MAX_HOLD_NS, DeferredWrites.MAX_HOLD_NS - 1)) {
-            final AtomicLong clockNs = new AtomicLong();
-            final Transaction transaction = new Transaction(false, false);
-            transaction
-                    .writesOf(
-                            this,
-                            same -> new DeferredWrites(
-                                    same, direct, new LateFailures(cache, SimpleCacheErrorHandler::new), clockNs::get))
-                    .put(new WritePath.Put("k", null, address, content, entries.get(address), entries::generation));
-            clockNs.set(heldNs);
-            transaction.end(true);
-            assertEquals(heldNs < DeferredWrites.MAX_HOLD_NS, other.get("k") != null);
-        }
     }
 
     @Test
