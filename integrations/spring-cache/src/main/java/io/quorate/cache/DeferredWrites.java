@@ -102,6 +102,13 @@ final class DeferredWrites implements WritePath {
 
     @Override
     public void put(final Put put) {
+        // Spring tells nobody of a reactive savepoint, so any value may be one that is rolled back while its transaction commits.
+        if (transaction.isReactive() && !(put.isLoad() && transaction.isReadOnly())) {
+            if (!put.isLoad()) {
+                evict(put.key(), put.address());
+            }
+            return;
+        }
         try {
             hold(put, put.miss() == null ? basisOf(put) : put.miss());
         } finally {
@@ -112,10 +119,6 @@ final class DeferredWrites implements WritePath {
     private Entries.Found basisOf(final Put put) {
         // If the read fails, the older value must not stay.
         evictAtEnd(put.key(), put.address());
-        if (transaction.isReactive()) {
-            // Spring looks a key up before anybody subscribes, so such a lookup cannot know its transaction.
-            direct.evict(put.key(), put.address());
-        }
         return direct.writer().read(put.address()).withValue(null);
     }
 

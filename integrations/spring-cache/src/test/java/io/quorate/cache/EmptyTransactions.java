@@ -68,6 +68,22 @@ final class EmptyTransactions {
         }
 
         @Override
+        protected boolean isExistingTransaction(final Object transaction) {
+            return ((TransactionSynchronizationManager) transaction).isActualTransactionActive();
+        }
+
+        @Override
+        protected Mono<Object> doSuspend(final TransactionSynchronizationManager manager, final Object transaction) {
+            return Mono.just(transaction);
+        }
+
+        @Override
+        protected Mono<Void> doResume(
+                final TransactionSynchronizationManager manager, final Object transaction, final Object suspended) {
+            return Mono.empty();
+        }
+
+        @Override
         protected Mono<Void> doBegin(
                 final TransactionSynchronizationManager manager,
                 final Object transaction,

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -37,10 +38,13 @@ import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.Ordered;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.reactive.TransactionContextManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -60,6 +64,7 @@ class TransactionsTest {
     private final Cache cache = context.getBean(CacheManager.class).getCache("prices");
     private final Cache other = cacheWith("transaction-aware", "false");
     private final TransactionTemplate transactions = new TransactionTemplate(new EmptyTransactions.OfThreads());
+    private final DefaultTransactionDefinition reactiveDefinition = new DefaultTransactionDefinition();
 
     @EnableCaching
     @ImportAutoConfiguration(QuorateCacheAutoConfiguration.class)
@@ -446,17 +451,102 @@ class TransactionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, getMono", "true, getMono", "false, putMono", "true, putMono", "false, putFlux", "true, putFlux"
-    })
-    void shouldPutAfterTheCommitWhenTheTransactionIsReactive(final boolean commits, final String method) {
+    @ValueSource(strings = {"getMono", "putMono", "putFlux"})
+    void shouldKeepNoValueWhenAReactiveSavepointIsRolledBack(final String method) {
         final Mono<String> call =
                 switch (method) {
                     case "getMono" -> prices.getMono(onLoop("new"));
                     case "putMono" -> prices.putMono(onLoop("new"));
                     default -> prices.putFlux(onLoop("new").flux()).last();
                 };
-        inReactiveTransaction(commits, call, () -> assertNull(shared()));
-        assertEquals(commits, other.get("k") != null);
+        final Flux<String> nested = reactive(new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NESTED))
+                .execute(status -> call.doOnSuccess(value -> status.setRollbackOnly()));
+        inReactiveTransaction(true, nested.last(), () -> assertNull(shared()));
+        assertNull(shared());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldStoreALoadAfterTheCommitWhenAReactiveTransactionIsReadOnly(final boolean commits) {
+        reactiveDefinition.setReadOnly(true);
+        inReactiveTransaction(commits, prices.getMono(onLoop("new")), () -> assertNull(shared()));
+        assertEquals(commits ? "new" : null, shared());
+    }
+
+    @Test
+    void shouldFollowTheInnerScopeWhenReactiveTransactionsNest() {
+        final Mono<String> inner = reactive(
+                        new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW))
+                .transactional(prices.evictMono(onLoop("inner")));
+        final Mono<String> all = prices.evictMono(onLoop("before")).then(inner).then(prices.evictMono(onLoop("after")));
+        inReactiveTransaction(true, all, () -> other.put("k", "old"));
+        assertNull(shared());
+    }
+
+    /** Spring asks the callbacks for their order whenever somebody asks for the callbacks. */
+    private record OfThread(int number, AtomicInteger visits) implements TransactionSynchronization {
+        @Override
+        public int getOrder() {
+            visits.incrementAndGet();
+            return number;
+        }
+    }
+
+    private record OfSubscriber(int number, AtomicInteger visits)
+            implements org.springframework.transaction.reactive.TransactionSynchronization, Ordered {
+        @Override
+        public int getOrder() {
+            visits.incrementAndGet();
+            return number;
+        }
+    }
+
+    @Test
+    void shouldVisitNoCallbackWhenItHitsInATransaction() {
+        final AtomicInteger visits = new AtomicInteger();
+        other.put("k", "v");
+        inTransaction(true, () -> {
+            IntStream.range(0, 3)
+                    .forEach(i -> TransactionSynchronizationManager.registerSynchronization(new OfThread(i, visits)));
+            List.of("get", "sync", "getFuture", "getMono").forEach(read -> assertEquals("v", call(read, "loaded")));
+            assertEquals(0, visits.get());
+        });
+        assertTrue(TransactionSynchronizationManager.getResourceMap().isEmpty());
+    }
+
+    @Test
+    void shouldVisitNoCallbackWhenItHitsAgainInAReactiveTransaction() {
+        final AtomicInteger visits = new AtomicInteger();
+        other.put("k", "v");
+        final Mono<?> events = TransactionContextManager.currentContext()
+                .doOnNext(shared -> IntStream.range(0, 3)
+                        .forEach(i -> shared.getSynchronizations().add(new OfSubscriber(i, visits))));
+        inReactiveTransaction(
+                true,
+                prices.getMono(onLoop("loaded")).then(events).then(prices.getMono(onLoop("loaded"))),
+                () -> assertEquals(0, visits.get()));
+    }
+
+    @Test
+    void shouldFollowANewTransactionWhenTheFirstCallbackOfAnotherBeginsIt() {
+        inTransaction(true, () -> {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public int getOrder() {
+                    return HIGHEST_PRECEDENCE;
+                }
+
+                @Override
+                public void afterCompletion(final int status) {
+                    with(TransactionDefinition.PROPAGATION_REQUIRES_NEW, inner -> {
+                        prices.put("rolled back");
+                        inner.setRollbackOnly();
+                    });
+                }
+            });
+            prices.put("first");
+        });
+        assertNull(shared());
     }
 
     @Test
@@ -518,8 +608,12 @@ class TransactionsTest {
         }
     }
 
-    private static void inReactiveTransaction(final boolean commits, final Mono<?> call, final Runnable beforeEnd) {
-        TransactionalOperator.create(new EmptyTransactions.Reactive())
+    private static TransactionalOperator reactive(final TransactionDefinition definition) {
+        return TransactionalOperator.create(new EmptyTransactions.Reactive(), definition);
+    }
+
+    private void inReactiveTransaction(final boolean commits, final Mono<?> call, final Runnable beforeEnd) {
+        reactive(reactiveDefinition)
                 .execute(status -> call.publishOn(Schedulers.boundedElastic()).doOnSuccess(result -> {
                     beforeEnd.run();
                     if (!commits) {
