@@ -23,8 +23,8 @@ final class AnnotatedCall {
     }
 
     /** Runs a step of a blocking call. With null, the step runs outside every call. */
-    static <E extends Throwable> @Nullable Object callIn(final @Nullable AnnotatedCall call, final AsyncCall.Step<E> step)
-            throws E {
+    static <E extends Throwable> @Nullable Object callIn(
+            final @Nullable AnnotatedCall call, final AsyncCall.Step<E> step) throws E {
         final AnnotatedCall before = BLOCKING.get();
         BLOCKING.set(call);
         try {

@@ -166,7 +166,8 @@ final class AsyncResults implements BeanPostProcessor, PriorityOrdered {
     }
 
     /** {@code call} is null for a method that blocks. */
-    private record Invocation(MethodInvocation method, @Nullable AsyncCall call) implements MethodInvocation {
+    private record Invocation(
+            MethodInvocation method, @Nullable AsyncCall call) implements MethodInvocation {
 
         @Override
         public @Nullable Object proceed() throws Throwable {

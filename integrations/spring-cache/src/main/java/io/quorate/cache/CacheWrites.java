@@ -10,7 +10,9 @@ import io.quorate.error.QuorateException;
 import io.quorate.version.Version;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,11 +88,21 @@ final class CacheWrites {
         }
     }
 
-    /** {@code expected} is null for an absent key. */
-    Replacement replace(final byte[] key, final byte[] value, final Duration ttl, final @Nullable Version expected) {
+    /** {@code expected} is null for an absent key. {@code onDone} gets the new version, unless the write was in doubt. */
+    Replacement replace(
+            final byte[] key,
+            final byte[] value,
+            final Duration ttl,
+            final @Nullable Version expected,
+            final Consumer<Version> onDone) {
         try {
             if (!isPaused()) {
-                return compareAndSet(key, value, ttl, expected).applied() ? Replacement.DONE : Replacement.CHANGED_MEANWHILE;
+                final AtomicResult result = compareAndSet(key, value, ttl, expected);
+                if (!result.applied()) {
+                    return Replacement.CHANGED_MEANWHILE;
+                }
+                onDone.accept(Objects.requireNonNull(result.value().version()));
+                return Replacement.DONE;
             }
         } catch (final InDoubtException e) {
             tolerate(e);
@@ -108,7 +120,9 @@ final class CacheWrites {
     /** Puts a reservation in the place of what a get has seen, unless the key has changed. Returns the last that it knows of the key. */
     AtomicValue reserve(final byte[] key, final AtomicValue seen, final Duration ttl) {
         try {
-            return isPaused() ? seen : compareAndSet(key, RESERVATION, ttl, seen.version()).value();
+            return isPaused()
+                    ? seen
+                    : compareAndSet(key, RESERVATION, ttl, seen.version()).value();
         } catch (final QuorateException e) {
             tolerate(e);
             return seen;

@@ -36,11 +36,7 @@ final class DeferredWrites implements WritePath {
      * @param isWritten whether the transaction has put or evicted the key, apart from loads, so that its entry must not stay
      */
     private record Pending(
-            Object key,
-            Entries.Address address,
-            @Nullable Put put,
-            Entries.@Nullable Found basis,
-            boolean isWritten) {
+            Object key, Entries.Address address, @Nullable Put put, Entries.@Nullable Found basis, boolean isWritten) {
         static Pending removal(final Object key, final Entries.Address address) {
             return new Pending(key, address, null, null, true);
         }
@@ -60,10 +56,7 @@ final class DeferredWrites implements WritePath {
     private boolean isCleared;
     private long bytes;
 
-    DeferredWrites(
-            final Transaction transaction,
-            final Direct direct,
-            final LateFailures failures) {
+    DeferredWrites(final Transaction transaction, final Direct direct, final LateFailures failures) {
         this.transaction = transaction;
         this.direct = direct;
         this.failures = failures;
@@ -102,7 +95,8 @@ final class DeferredWrites implements WritePath {
 
     @Override
     public void put(final Put put) {
-        // Spring tells nobody of a reactive savepoint, so any value may be one that is rolled back while its transaction commits.
+        // Spring tells nobody of a reactive savepoint, so any value may be one that is rolled back while its
+        // transaction commits.
         if (transaction.isReactive() && !(put.isLoad() && transaction.isReadOnly())) {
             if (!put.isLoad()) {
                 evict(put.key(), put.address());
@@ -124,8 +118,7 @@ final class DeferredWrites implements WritePath {
 
     private synchronized void hold(final Put put, final Entries.Found basis) {
         final boolean fits = bytes + sizeOf(put) <= MAX_BYTES;
-        hold(new Pending(
-                put.key(), put.address(), fits ? put : null, basis, isWritten(put.address())));
+        hold(new Pending(put.key(), put.address(), fits ? put : null, basis, isWritten(put.address())));
     }
 
     private synchronized void hold(final Pending write) {
@@ -238,15 +231,13 @@ final class DeferredWrites implements WritePath {
         final Put put = write.put();
         final Entries.Found basis = write.basis();
         // A load after the transaction's own evict or clear may still have come before the change of the data.
-        if (put != null
-                && basis != null
-                && (put.miss() == null || !(write.isWritten() || followsClear))) {
+        if (put != null && basis != null && (put.miss() == null || !(write.isWritten() || followsClear))) {
             if (!followsClear) {
                 return put.miss() == null ? () -> direct.putOrEvict(put, basis) : () -> direct.put(put);
             }
             if (cleared != null && cleared.equals(basis.generation())) {
-                return () -> direct.putOrEvict(
-                        put, new Entries.Found(direct.writer().generation(), null, basis.version()));
+                return () ->
+                        direct.putOrEvict(put, new Entries.Found(direct.writer().generation(), null, basis.version()));
             }
         }
         return write.isWritten() || !followsClear ? () -> direct.evict(write.key(), write.address()) : () -> {};

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -171,7 +172,8 @@ final class Entries {
     /** A miss reserves the key. */
     Found get(final Address address) {
         final boolean isMiss = isBeingRemoved(address);
-        return foundOrReserved(address, Stored.of(keys.getAllBytes(keysOf(address)))).missIf(isMiss);
+        return foundOrReserved(address, Stored.of(keys.getAllBytes(keysOf(address))))
+                .missIf(isMiss);
     }
 
     /**
@@ -233,7 +235,8 @@ final class Entries {
         return valueOf(address, stored.generation().version(), stored.entry().bytes());
     }
 
-    private byte @Nullable [] valueOf(final Address address, final @Nullable Version generation, final byte @Nullable [] bytes) {
+    private byte @Nullable [] valueOf(
+            final Address address, final @Nullable Version generation, final byte @Nullable [] bytes) {
         if (generation != null
                 && bytes != null
                 && bytes.length >= HEADER_BYTES
@@ -266,19 +269,22 @@ final class Entries {
     }
 
     /** Puts a value unless the key has changed since a miss of {@link #getToReplace}. */
-    CacheWrites.Replacement replace(final Address address, final Found miss, final Content content) {
+    CacheWrites.Replacement replace(
+            final Address address, final Found miss, final Content content, final Consumer<Version> onDone) {
         return miss.generation() == null
                 ? CacheWrites.Replacement.REFUSED
                 : writes.replace(
                         bytesOf(address.name()),
                         encode(address, miss.generation(), content.bytes()),
                         content.ttl(),
-                        miss.version());
+                        miss.version(),
+                        onDone);
     }
 
     /** Puts a value unless the key has been written since a {@link #get}. It refuses if that found no version, since an evict may leave none either. */
-    CacheWrites.Replacement putUnlessWritten(final Address address, final Found basis, final Content content) {
-        return basis.version() == null ? CacheWrites.Replacement.REFUSED : replace(address, basis, content);
+    CacheWrites.Replacement putUnlessWritten(
+            final Address address, final Found basis, final Content content, final Consumer<Version> onDone) {
+        return basis.version() == null ? CacheWrites.Replacement.REFUSED : replace(address, basis, content, onDone);
     }
 
     boolean holdsOtherThan(final Address address, final Content content) {

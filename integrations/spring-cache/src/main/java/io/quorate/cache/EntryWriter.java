@@ -10,6 +10,7 @@ final class EntryWriter {
     private final Entries entries;
     private final PendingRemovals removals;
     private final CacheThreads threads;
+    private final RecentFills fills = new RecentFills();
 
     EntryWriter(final Entries entries, final PendingRemovals removals, final CacheThreads threads) {
         this.entries = entries;
@@ -25,7 +26,9 @@ final class EntryWriter {
     /** For the write of a transaction. Returns false if the key has lost its entry instead. */
     boolean putOrEvict(final Entries.Address address, final Entries.Found basis, final Entries.Content content) {
         final BooleanSupplier put = () -> {
-            final boolean isStored = entries.putUnlessWritten(address, basis, content) == CacheWrites.Replacement.DONE;
+            // It is no fill, since it may stand for an evict of its transaction too.
+            final boolean isStored =
+                    entries.putUnlessWritten(address, basis, content, version -> {}) == CacheWrites.Replacement.DONE;
             if (!isStored) {
                 // A load that has begun since may have read the old data, so its reservation must end too.
                 entries.evict(address);
@@ -38,14 +41,27 @@ final class EntryWriter {
     /** A load's value may be older than any other write. So it takes the place of none, neither in the order nor among the pending removals. */
     CacheWrites.Replacement putLoaded(
             final Entries.Address address, final Entries.Found miss, final Entries.Content content) {
-        return entries.putUnlessWritten(address, miss, content);
+        return entries.putUnlessWritten(
+                address, miss, content, version -> fills.add(address.name(), miss.version(), version));
+    }
+
+    /** For {@code putIfAbsent}. */
+    CacheWrites.Replacement claim(
+            final Entries.Address address, final Entries.Found miss, final Entries.Content content) {
+        return entries.replace(address, miss, content, version -> fills.add(address.name(), miss.version(), version));
     }
 
     /** For a put that may be a load or a write. If it is not stored, no other value stays either. */
     CacheWrites.Replacement putAfterMiss(
             final Entries.Address address, final Entries.Found miss, final Entries.Content content) {
         try {
-            final CacheWrites.Replacement end = putLoaded(address, miss, content);
+            Entries.Found basis;
+            CacheWrites.Replacement end;
+            // It repeats only if another put of the same miss has been stored meanwhile.
+            do {
+                basis = fills.follow(address.name(), miss);
+                end = putLoaded(address, basis, content);
+            } while (end == CacheWrites.Replacement.CHANGED_MEANWHILE && isOvertaken(address, miss, basis));
             if (end == CacheWrites.Replacement.REFUSED
                     || (end == CacheWrites.Replacement.CHANGED_MEANWHILE && entries.holdsOtherThan(address, content))) {
                 evict(address);
@@ -55,6 +71,10 @@ final class EntryWriter {
             evictLater(address);
             throw e;
         }
+    }
+
+    private boolean isOvertaken(final Entries.Address address, final Entries.Found miss, final Entries.Found tried) {
+        return !fills.follow(address.name(), miss).isOfSameWritesAs(tried);
     }
 
     void evict(final Entries.Address address) {

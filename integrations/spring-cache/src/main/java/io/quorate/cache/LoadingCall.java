@@ -103,8 +103,7 @@ final class LoadingCall {
         final Entries.Content content = values.encode(key, value);
         if (keys.admits(key, !entries.addressOf(key).equals(address))) {
             load.share(content.bytes());
-            path.put(new WritePath.Put(
-                    key, value, address, content, miss, true));
+            path.put(new WritePath.Put(key, value, address, content, miss, true));
         } else {
             load.keepToItself();
         }

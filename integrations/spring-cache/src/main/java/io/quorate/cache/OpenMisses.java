@@ -80,7 +80,10 @@ final class OpenMisses {
 
     /** {@code annotated} is null for a direct call of the cache. The miss must not refer to it, or it would keep its result reachable. */
     synchronized void addForFuture(
-            final String name, final Entries.Found found, final FutureCall call, final @Nullable AnnotatedCall annotated) {
+            final String name,
+            final Entries.Found found,
+            final FutureCall call,
+            final @Nullable AnnotatedCall annotated) {
         final long nowNs = clockNs.getAsLong();
         final Miss added = new Miss(found, call, nowNs, false);
         if (annotated != null) {

@@ -25,6 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  *
  * <p><b>Guarantee.</b> Once an evict or a clear has returned, no instance reads an entry whose put had returned before it began.
  * With {@linkplain QuorateCacheConfiguration#enableLocalHits local hits}, other instances may do so for {@code maxStaleness}.
+ * A load never undoes an evict or a clear that came after its miss and has returned before its put.
  *
  * <p><b>Transactions.</b> Within one of Spring's transactions, puts wait for the commit. Evicts and clears happen at once, and again after it.
  *

@@ -45,7 +45,8 @@ final class ReactiveTransactions {
         return transaction;
     }
 
-    private static Transaction findOrRegister(final TransactionSynchronizationManager manager, final Executor executor) {
+    private static Transaction findOrRegister(
+            final TransactionSynchronizationManager manager, final Executor executor) {
         for (final TransactionSynchronization each : manager.getSynchronizations()) {
             if (each instanceof Callbacks own) {
                 return own.transaction();

@@ -69,8 +69,7 @@ final class Region {
         final OpenMisses.FutureCall call = new OpenMisses.FutureCall();
         final AsyncCall async = AsyncCall.current();
         final AnnotatedCall annotated = AnnotatedCall.current();
-        final Consumer<Entries.Found> onMiss =
-                found -> misses.addForFuture(address.name(), found, call, annotated);
+        final Consumer<Entries.Found> onMiss = found -> misses.addForFuture(address.name(), found, call, annotated);
         final CompletableFuture<Optional<Object>> result = new CompletableFuture<>();
         final WritePath path = paths.current();
         final CompletableFuture<Optional<byte[]>> copy = path.holds(address)
@@ -192,7 +191,7 @@ final class Region {
                 return present;
             }
             path.noteClaim(key, address);
-            final CacheWrites.Replacement end = entries.replace(address, found, content);
+            final CacheWrites.Replacement end = writer.claim(address, found, content);
             if (end != CacheWrites.Replacement.CHANGED_MEANWHILE) {
                 counts.countPut(end == CacheWrites.Replacement.DONE);
                 return null;

@@ -21,7 +21,10 @@ final class SharedLoads {
     private static final ThreadLocal<@Nullable Load> CURRENT = new ThreadLocal<>();
 
     /** A caller that has come after an evict or a clear must not get what was loaded before it. */
-    private record Key(Entries.Address address, @Nullable Version generation, @Nullable Version version) {}
+    private record Key(
+            Entries.Address address,
+            @Nullable Version generation,
+            @Nullable Version version) {}
 
     private final Map<Key, Load> running = new ConcurrentHashMap<>();
     private final AtomicLongArray endedCounts = new AtomicLongArray(STRIPES);

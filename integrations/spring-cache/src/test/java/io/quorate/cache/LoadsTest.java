@@ -288,6 +288,18 @@ class LoadsTest {
         assertNull(other.get("k"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReplaceALoadOfItsInstanceByADirectPutOnlyWhenNoEvictLiesBetween(final boolean evicts) {
+        assertNull(cache.get("k"));
+        if (evicts) {
+            other.evict("k");
+        }
+        cache.get("k", () -> "loaded");
+        cache.put("k", "put");
+        assertEquals(evicts ? null : "put", other.get("k", String.class));
+    }
+
     @Test
     void shouldStoreADirectPutWhenItsThreadHasEvictedTheKeyItself() {
         assertNull(cache.get("k"));

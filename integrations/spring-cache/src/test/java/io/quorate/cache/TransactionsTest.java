@@ -315,14 +315,13 @@ class TransactionsTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"same, same", "different,"})
-    void shouldKeepARivalsLoadOnlyWhenItIsTheSame(final String ofRival, final String expected) {
+    @Test
+    void shouldKeepARivalsValueWhenItComesBeforeTheCommitOfALoad() {
         inTransaction(true, () -> {
-            prices.get(() -> "same");
-            other.put("k", ofRival);
+            prices.get(() -> "loaded");
+            other.put("k", "later");
         });
-        assertEquals(expected, shared());
+        assertEquals("later", shared());
     }
 
     @ParameterizedTest
@@ -331,7 +330,7 @@ class TransactionsTest {
         assertNull(cache.get("k"));
         other.put("k", "old");
         inTransaction(true, () -> {
-            prices.put("new");
+            cache.put("k", "new");
             assertNull(cache.get("k"));
             if (hasSavepoint) {
                 with(TransactionDefinition.PROPAGATION_NESTED, TransactionStatus::setRollbackOnly);
@@ -518,9 +517,8 @@ class TransactionsTest {
     void shouldVisitNoCallbackWhenItHitsAgainInAReactiveTransaction() {
         final AtomicInteger visits = new AtomicInteger();
         other.put("k", "v");
-        final Mono<?> events = TransactionContextManager.currentContext()
-                .doOnNext(shared -> IntStream.range(0, 3)
-                        .forEach(i -> shared.getSynchronizations().add(new OfSubscriber(i, visits))));
+        final Mono<?> events = TransactionContextManager.currentContext().doOnNext(shared -> IntStream.range(0, 3)
+                .forEach(i -> shared.getSynchronizations().add(new OfSubscriber(i, visits))));
         inReactiveTransaction(
                 true,
                 prices.getMono(onLoop("loaded")).then(events).then(prices.getMono(onLoop("loaded"))),
