@@ -107,7 +107,7 @@ class AsyncWritesTest {
 
         answerOnEventLoop(older, "old");
         assertEquals("old", first.join());
-        assertNull(other.get("k"));
+        assertEquals(style == Style.FLUX ? List.of("new") : "new", other.get("k", Object.class));
     }
 
     @ParameterizedTest

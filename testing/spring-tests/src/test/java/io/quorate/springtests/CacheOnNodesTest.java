@@ -94,11 +94,11 @@ class CacheOnNodesTest {
 
     @Test
     @Order(1)
-    void shouldTakeOneRoundTripWhenItHitsAndOneMoreWhenItPuts() throws Exception {
+    void shouldTakeOneRoundTripWhenItHitsAndFourMoreWhenItLoads() throws Exception {
         final Catalog.Prices prices = here.getBean(Catalog.Prices.class);
-        assertEquals(3, phasesOf(i -> prices.get(i, "v")));
-        assertEquals(3, phasesOf(i -> prices.sync("sync" + i, "v")));
-        assertEquals(3, phasesOf(i -> prices.future("future" + i, "v").join()));
+        assertEquals(6, phasesOf(i -> prices.get(i, "v")));
+        assertEquals(6, phasesOf(i -> prices.sync("sync" + i, "v")));
+        assertEquals(6, phasesOf(i -> prices.future("future" + i, "v").join()));
         assertEquals(2, phasesOf(i -> assertEquals("v", prices.get(i, "other"))));
         assertEquals(1, phasesOf(i -> prices.evict("sync" + i)));
 

@@ -4,6 +4,7 @@ import io.quorate.springtests.Quotes.Action;
 import io.quorate.springtests.Quotes.Style;
 import io.quorate.testkit.internal.Poll;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +27,7 @@ final class ConcurrentCalls implements AutoCloseable {
             List.of(Action.GET, Action.GET, Action.PUT, Action.EVICT),
             List.of(Action.PUT, Action.PUT, Action.PUT, Action.EVICT));
 
-    private record Call(CompletableFuture<String> query, CompletableFuture<String> result) {}
+    private record Call(Action action, CompletableFuture<String> query, CompletableFuture<String> result) {}
 
     private final ExecutorService callers = Executors.newCachedThreadPool();
     private final ConfigurableApplicationContext context;
@@ -77,7 +78,7 @@ final class ConcurrentCalls implements AutoCloseable {
         Poll.until("it has hit, or waits for the database", () -> result.isDone() || query.getNumberOfDependents() > 0);
         // Spring must have chained its write to the result, or the order would be that of this thread.
         Poll.until("Spring has returned", () -> style == Style.PLAIN || result.isDone() || !isInSpring(loader.get()));
-        return new Call(query, result);
+        return new Call(action, query, result);
     }
 
     private static boolean isInSpring(final Thread thread) {
@@ -85,9 +86,13 @@ final class ConcurrentCalls implements AutoCloseable {
                 .anyMatch(frame -> frame.getClassName().startsWith("org.springframework.cache."));
     }
 
+    /** Loads come first and agree, since Redis lets a load replace a later write, and Quorate does not. */
     private void answer(final List<Call> calls, final int wave) {
-        for (final Call call : calls) {
-            Schedulers.single().schedule(() -> call.query().complete(wave + "." + calls.indexOf(call)));
+        for (final Call call : calls.stream()
+                .sorted(Comparator.comparing(each -> each.action() != Action.GET))
+                .toList()) {
+            final String value = wave + "." + (call.action() == Action.GET ? "loaded" : calls.indexOf(call));
+            Schedulers.single().schedule(() -> call.query().complete(value));
             if (style == Style.PLAIN) {
                 // Threads have no order of their own.
                 call.result().join();
