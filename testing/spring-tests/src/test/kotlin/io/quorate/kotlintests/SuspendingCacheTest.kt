@@ -38,6 +38,7 @@ import org.springframework.transaction.reactive.GenericReactiveTransaction
 import org.springframework.transaction.reactive.TransactionSynchronizationManager
 import org.springframework.transaction.reactive.TransactionalOperator
 import org.springframework.transaction.reactive.executeAndAwait
+import org.springframework.transaction.support.DefaultTransactionDefinition
 import reactor.core.publisher.Mono
 import reactor.core.scheduler.Schedulers
 
@@ -126,8 +127,8 @@ class SuspendingCacheTest {
     }
 
     @Test
-    fun shouldCacheOnlyWhatCommitsWhenAFunctionLoadsInATransaction() = runBlocking {
-        val transactions = TransactionalOperator.create(EmptyTransactions())
+    fun shouldCacheOnlyWhatCommitsWhenAFunctionLoadsInAReadOnlyTransaction() = runBlocking {
+        val transactions = TransactionalOperator.create(EmptyTransactions(), DefaultTransactionDefinition().apply { isReadOnly = true })
         for ((id, load) in listOf("tea" to prices::find, "milk" to prices::findOnce)) {
             transactions.executeAndAwait { transaction ->
                 assertEquals("rolled back", load(id, completedFuture("rolled back")))
