@@ -51,16 +51,17 @@ final class EntryWriter {
         return entries.replace(address, miss, content, version -> fills.add(address.name(), miss.version(), version));
     }
 
-    /** For a put that may be a load or a write. If it is not stored, no other value stays either. */
+    /** For a put that may be a load or a write. If it is not stored, no other value stays either. A reservation does, or a popular key would never be cached. */
     CacheWrites.Replacement putAfterMiss(
             final Entries.Address address, final Entries.Found miss, final Entries.Content content) {
         try {
             Entries.Found basis;
             CacheWrites.Replacement end;
-            // It repeats only if another put of the same miss has been stored meanwhile.
+            // It repeats only if a load of the same miss has been stored meanwhile.
             do {
                 basis = fills.follow(address.name(), miss);
-                end = putLoaded(address, basis, content);
+                // It is no fill: an older load of the same miss must not replace what may be a write.
+                end = entries.putUnlessWritten(address, basis, content, version -> {});
             } while (end == CacheWrites.Replacement.CHANGED_MEANWHILE && isOvertaken(address, miss, basis));
             if (end == CacheWrites.Replacement.REFUSED
                     || (end == CacheWrites.Replacement.CHANGED_MEANWHILE && entries.holdsOtherThan(address, content))) {
