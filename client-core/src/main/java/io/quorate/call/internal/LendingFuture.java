@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LendingFuture<T> extends ManagedFuture<T> implements Executor {
 
-    private static final Runnable WAKE_UP = () -> {};
-
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final long timeoutNs;
 
@@ -34,13 +32,17 @@ public final class LendingFuture<T> extends ManagedFuture<T> implements Executor
     @Override
     public void resolve(final T result) {
         super.resolve(result);
-        tasks.add(WAKE_UP);
+        wakeUp();
     }
 
     @Override
     public void reject(final Throwable error) {
         super.reject(error);
-        tasks.add(WAKE_UP);
+        wakeUp();
+    }
+
+    private void wakeUp() {
+        tasks.add(() -> {});
     }
 
     @Override

@@ -244,6 +244,7 @@ class EveryMethodTest {
         final String name = target.method
                 .getName()
                 .replace("Bytes", "")
+                .replace("updateIf", "update")
                 .replace("Entries", "All")
                 .replace("Entry", "");
         final Map<String, String> model = target.isAtomic ? atomic : plain;
@@ -251,11 +252,13 @@ class EveryMethodTest {
         final String before = model.get(key);
         final boolean applies = name.equals("putIfAbsent")
                 ? before == null
-                : !target.isAtomic
-                        || call.version == null
-                        || (before != null
-                                && call.version.equals(
-                                        client.atomic().get(bytes(key)).version()));
+                : name.equals("update")
+                        ? call.conditionHolds
+                        : !target.isAtomic
+                                || call.version == null
+                                || (before != null
+                                        && call.version.equals(
+                                                client.atomic().get(bytes(key)).version()));
         if (name.equals("increment")) {
             call.values.add(sum(before, call.delta));
         } else if (name.equals("acquire") && !call.isMisuse) {
@@ -268,7 +271,7 @@ class EveryMethodTest {
             checkMapBatch(name, call, result, model);
         } else if (name.contains("All")) {
             checkBatch(call, result, model);
-        } else if (key == null || call.values.contains(null) || name.equals("purge")) {
+        } else if (key == null || (call.values.contains(null) && call.conditionHolds) || name.equals("purge")) {
             // Nodes purge only versions from the future. The other two send nothing, so the policy has no say.
             assertTrue(result instanceof ValidationException || name.equals("explain") || name.equals("newVersion"));
         } else if (result instanceof RuntimeException refusal) {

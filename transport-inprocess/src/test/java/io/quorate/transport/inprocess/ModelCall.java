@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -37,6 +38,7 @@ final class ModelCall {
     boolean isMisuse;
 
     boolean updateDeletes;
+    boolean conditionHolds = true;
     Version version;
     long delta;
 
@@ -114,6 +116,10 @@ final class ModelCall {
                         ? null
                         : isText ? text(false) : bytes(false).clone();
                 yield (UnaryOperator<Object>) before -> next;
+            }
+            case "Predicate" -> {
+                conditionHolds = random.nextBoolean();
+                yield (Predicate<Object>) before -> conditionHolds;
             }
             case "OperationCallback" -> {
                 hasCallback = true;
