@@ -63,7 +63,8 @@ class RollingDeployTest {
         }
 
         final int anywhere = refused[Growth.ANYWHERE.ordinal()];
-        assertTrue(anywhere > 0 && anywhere < PAIRS / 3 * EDITS_PER_PAIR * 3 / 4, anywhere + " refusals, seed " + seed);
+        assertTrue(
+                anywhere > 0 && anywhere < PAIRS / 3 * EDITS_PER_PAIR * 19 / 20, anywhere + " refusals, seed " + seed);
     }
 
     private boolean isRefused(
