@@ -34,6 +34,10 @@ public final class OptionList {
             for (final String spelling : option.names()) {
                 facts.add(
                         name + " takes " + spelling + " with " + option.arity().min() + " values");
+                // An option may have gained a longer name.
+                if (option.defaultValue() != null && !spelling.equals(option.longestName())) {
+                    facts.add(name + " sets " + spelling + " to " + option.defaultValue());
+                }
             }
             add(name, option.longestName(), option, facts);
         }
