@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Spliterator;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param usual the options of a page, unless the scan has its own
  */
 record ScanCalls(Calls calls, int kind, CallOptions usual) {
+    /** A step ends by the timeouts of its parts, but they wait while the link carries other bulk work. */
+    private static final long LONGEST_STEP_NS = TimeUnit.HOURS.toNanos(1);
+
     static ScanCalls ofPlainKeys(final Calls calls) {
         return new ScanCalls(calls, PageTerms.PLAIN, CallOptions.DEFAULT);
     }
@@ -61,8 +65,7 @@ record ScanCalls(Calls calls, int kind, CallOptions usual) {
             final byte[] prefix, final ScanOptions options, final Function<FoundKey, @Nullable E> convert) {
         final Walk walk = start(prefix, options);
         // It splits into nothing, since a parallel stream would read far ahead of its consumers.
-        return StreamSupport.stream(new Steps<>(walk, timeoutNs(options), convert), false)
-                .onClose(walk::close);
+        return StreamSupport.stream(new Steps<>(walk, convert), false).onClose(walk::close);
     }
 
     private Walk start(final byte[] prefix, final ScanOptions options) {
@@ -124,16 +127,14 @@ record ScanCalls(Calls calls, int kind, CallOptions usual) {
     /** Reads one step ahead of its consumer. */
     private final class Steps<E> implements Spliterator<E> {
         private final Walk walk;
-        private final long timeoutNs;
         private final Function<FoundKey, @Nullable E> convert;
         private final BlockingCalls blocking = new BlockingCalls(calls, BlockingCalls.MARGIN_NS);
         private Iterator<E> entries = Collections.emptyIterator();
         private @Nullable CompletableFuture<Walk.Step> ahead;
         private boolean isAtLastStep;
 
-        Steps(final Walk walk, final long timeoutNs, final Function<FoundKey, @Nullable E> convert) {
+        Steps(final Walk walk, final Function<FoundKey, @Nullable E> convert) {
             this.walk = walk;
-            this.timeoutNs = timeoutNs;
             this.convert = convert;
         }
 
@@ -157,7 +158,7 @@ record ScanCalls(Calls calls, int kind, CallOptions usual) {
             final CompletableFuture<Walk.Step> awaited = ahead;
             final Walk.Step step;
             try {
-                step = blocking.await(new ReadFuture<>(calls, null, awaited), 2 * timeoutNs, "scan");
+                step = blocking.await(new ReadFuture<>(calls, null, awaited), LONGEST_STEP_NS, "scan");
             } finally {
                 // An iterator may be asked again after a failure. It then repeats the step, unless only the wait has
                 // ended.

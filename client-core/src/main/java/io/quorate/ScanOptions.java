@@ -65,7 +65,7 @@ public final class ScanOptions {
     }
 
     /**
-     * Returns a copy with other options for each page. The timeout holds once for the page, and once for the gets that it may need.
+     * Returns a copy with other options for each page. The timeout holds for the page, and for each get that it may need, from their start.
      *
      * @param options the timeout, and the executor of futures
      * @return the changed copy

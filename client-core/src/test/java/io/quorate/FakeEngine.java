@@ -12,6 +12,7 @@ import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.OpenBatches;
 import io.quorate.engine.internal.StartHandler;
+import io.quorate.engine.internal.bulk.BulkBudgets;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
@@ -45,6 +46,7 @@ final class FakeEngine implements Engine {
     private final Map<Long, Begun> byToken = new ConcurrentHashMap<>();
     private final BlockingQueue<Long> cancelled = new LinkedBlockingQueue<>();
     private final AdmissionGate gate = new AdmissionGate(10_000, 64 << 20, new ManualEnv());
+    private final BulkBudgets budgets = new BulkBudgets(new ManualEnv());
     private final OpenBatches batches = new OpenBatches(new ManualEnv());
     private final AtomicLong tokens = new AtomicLong();
     private final ClientMetrics metrics = new ClientMetrics(new NoGauges());
@@ -236,7 +238,7 @@ final class FakeEngine implements Engine {
 
     @Override
     public <T> T part(final Class<T> type) {
-        return type.cast(type.isInstance(gate) ? gate : batches);
+        return type.cast(type.isInstance(gate) ? gate : type.isInstance(budgets) ? budgets : batches);
     }
 
     @Override

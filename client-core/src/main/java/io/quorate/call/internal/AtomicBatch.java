@@ -69,6 +69,11 @@ public final class AtomicBatch<T, R> extends Batch<T, R> {
     }
 
     @Override
+    boolean bringsUnknownValues() {
+        return action.content() == Content.NONE;
+    }
+
+    @Override
     boolean isSafeToRepeat() {
         return onlyReads();
     }
@@ -114,7 +119,7 @@ public final class AtomicBatch<T, R> extends Batch<T, R> {
         @Override
         public void onVerdict(final Verdict verdict) {
             final Entry found = verdict.before();
-            replyBytes = found == null ? 0 : found.value().length;
+            onReply(index, found == null ? 0 : found.value().length);
             Throwable fault = verdict.fault();
             if (fault instanceof QuorateException refusal) {
                 onError(refusal);

@@ -4,11 +4,16 @@ import static io.quorate.call.internal.BatchStage.Simple.CANCELLED;
 import static io.quorate.call.internal.BatchStage.Simple.ENDED;
 import static io.quorate.call.internal.BatchStage.Simple.RUNNING;
 
+import io.quorate.engine.internal.Chunk;
 import io.quorate.engine.internal.OpenBatches;
+import io.quorate.engine.internal.bulk.BulkBudget;
+import io.quorate.engine.internal.bulk.BulkBudget.Portion;
+import io.quorate.engine.internal.bulk.BulkBudgets;
 import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.SlowBatch;
 import io.quorate.engine.internal.observe.TraceSource;
+import io.quorate.engine.internal.operation.OperationCodes;
 import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
 import io.quorate.engine.internal.window.Progress;
@@ -22,7 +27,9 @@ import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +61,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     /** As many as a listener may have begun ahead. A million spans would hold up the loop. */
     private static final int MAX_TRACED_SKIPS = 10_000;
 
+    /** A batch does not repeat its reads for ever while other work keeps the link busy. */
+    private static final int MOST_REPEATS_PER_KEY = 16;
+
     /** What became of an offer to start several keys as one operation. */
     enum Offer {
         TAKEN,
@@ -74,6 +84,11 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     private final BatchTimeout timeout;
     private final OpenBatches batches;
     private final BatchWindow window;
+    private final BatchTurns turns;
+    /** The keys whose reads have timed out on a busy link. */
+    private final Queue<Integer> repeated = new ConcurrentLinkedQueue<>();
+
+    private final AtomicInteger repeats = new AtomicInteger();
     private final Progress progress = new Progress();
     private final SlowBatch slow;
     private final long batchCalledNs;
@@ -96,6 +111,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
     // Set before the first key starts.
     private boolean isAccepted;
+    private boolean isSmall;
     private AdmissionState firstAdmission = AdmissionState.FIRST;
     private TraceSource traces = TraceSource.NONE;
     private @Nullable BlockedCaller caller;
@@ -106,6 +122,8 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     private boolean isAdmitted;
     private int tracedSkips;
     private int lateRefusals;
+    private boolean awaitsTurn;
+    private boolean hasWaitedForTurn;
 
     Batch(
             final Calls calls,
@@ -124,6 +142,14 @@ public abstract class Batch<T, R> extends CallFuture<R> {
                 calls.batchConcurrency(),
                 calls.gate().maxOperations(),
                 calls.gate().maxBytes());
+        final BulkBudgets budgets = calls.engine().part(BulkBudgets.class);
+        this.turns = new BatchTurns(
+                onlyReads() ? budgets.reads() : budgets.writes(),
+                entries,
+                calls.engine().replication().ring().replicationFactor(),
+                OperationCodes.isPhase(kind.code()) ? BulkBudget.ATOMIC_OVERHEAD_BYTES : BulkBudget.KEY_OVERHEAD_BYTES,
+                timeout.ns(),
+                this::pump);
         this.order = new BatchOrder(entries.size());
         this.slow = new SlowBatch(operation, entries.size());
         this.batchCalledNs = calls.env().nowNs();
@@ -135,12 +161,20 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     abstract Single newSingle(int index);
 
     /** Offers the keys from an index on. If it takes some, it calls {@link #onTaken}. */
-    Offer offer(final int index, final int places, final int freePlaces, final long leftNs) {
+    Offer offer(final int index, final int places, final int freePlaces, final int mostKeys, final long leftNs) {
         return Offer.DECLINED;
     }
 
     /** Whether it spends a round trip to learn the size of its replies, which its caller does not think of. */
     abstract boolean beginsNarrow();
+
+    /** Whether the replies bring values whose size its requests say nothing of. */
+    abstract boolean bringsUnknownValues();
+
+    /** What the reply to a key may have. A put probably replaces a value that is like its own. */
+    private long expectedReplyBytes() {
+        return bringsUnknownValues() ? turns.budget.replyBytes() : 0;
+    }
 
     /** The pumping thread has started all that it may. */
     void afterStarts() {}
@@ -157,6 +191,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         if (beginsNarrow()) {
             window.beginNarrow();
         }
+        isSmall = turns.isSmall(expectedReplyBytes());
         isAccepted = batches.tryEnter();
         if (entries.size() == 0) {
             finish();
@@ -215,6 +250,10 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             // Further keys would use up their timeouts in the client.
             window.limitTo(calls.engine().keysUnderOverload(kind, window.sizeClass()));
         }
+        for (Integer index = repeated.poll(); index != null; index = repeated.poll()) {
+            order.repeat(index);
+            isSmall = false;
+        }
         try {
             boolean mayContinue = true;
             while (mayContinue && !order.isEmpty()) {
@@ -258,6 +297,17 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
     /** Returns false if the key has to wait. */
     private boolean beginNext(final int index, final BatchStage now) {
+        awaitsTurn = false;
+        try {
+            return beginInTurn(index, now);
+        } finally {
+            if (!awaitsTurn) {
+                turns.withdraw();
+            }
+        }
+    }
+
+    private boolean beginInTurn(final int index, final BatchStage now) {
         final int freePlaces = window.freePlaces();
         if (now == ENDED) {
             // Only a fault ends a batch that has keys left.
@@ -268,7 +318,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             return false;
         }
         final long nowNs = calls.env().nowNs();
-        if (timeout.isPerKey() && (index > 0 || !order.isInOrder())) {
+        if (timeout.isPerKey() && (index > 0 || !order.isInOrder() || hasWaitedForTurn)) {
             deadlineNs = nowNs + timeout.ns();
         }
         final long leftNs = isRefusedToTheEnd(now) && lateRefusals++ < BatchErrors.MAX_OWN_ERRORS
@@ -278,8 +328,17 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         final boolean isFreeToChoose =
                 leftNs > 0 && now == RUNNING && order.isInOrder() && firstAdmission != AdmissionState.REFUSED;
         final boolean mayPostpone = isFreeToChoose && postponesKeys();
-        final Offer offer =
-                isFreeToChoose && !mayPostpone ? offer(index, window.places(), freePlaces, leftNs) : Offer.DECLINED;
+        final int mostKeys = leftNs > 0 && needsTurn(now)
+                ? turns.await(index, isFreeToChoose && sharesOperations() ? freePlaces : 1, expectedReplyBytes())
+                : Integer.MAX_VALUE;
+        if (mostKeys == 0) {
+            awaitsTurn = true;
+            hasWaitedForTurn = true;
+            return false;
+        }
+        final Offer offer = isFreeToChoose && !mayPostpone
+                ? offer(index, window.places(), freePlaces, mostKeys, leftNs)
+                : Offer.DECLINED;
         if (offer != Offer.DECLINED) {
             return offer == Offer.TAKEN;
         }
@@ -302,6 +361,25 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             return tryBeginOrJoin(index, key, value, leftNs, now);
         }
         return true;
+    }
+
+    /** Keys without a quorum would hold the budget until they time out. A caller that has waited for capacity holds that. */
+    private boolean needsTurn(final BatchStage now) {
+        final boolean needs = now == RUNNING
+                && firstAdmission != AdmissionState.REFUSED
+                && !isSmall
+                && isAccepted
+                && !batches.isClosed()
+                && (!calls.engine().mayLackQuorum(calls.quorumOf(kind)) || turns.budget.isClogged());
+        if (!needs) {
+            turns.withdraw();
+        }
+        return needs;
+    }
+
+    /** Whether {@link #offer} may take keys. */
+    boolean sharesOperations() {
+        return false;
     }
 
     /** The wait for capacity has used up the call's time. The engine then refuses the next keys, since its error names the cause. */
@@ -342,6 +420,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         single.admissionState(now instanceof BatchStage.Resumed resumed ? resumed.admission() : firstAdmission);
         single.bytes = (long) key.length + value.length;
         single.lastNumber = window.enter(1, single.bytes);
+        single.portion = startPortion(single.index, 1);
         single.begin(key, value, leftNs);
         if (single.admissionState() != AdmissionState.DEFERRED) {
             isAdmitted = true;
@@ -356,6 +435,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             return true;
         }
         window.withdraw(single.bytes);
+        if (single.portion != null) {
+            single.portion.withdraw();
+        }
         if (!(now instanceof BatchStage.Stalled stalled) || stalled.isBehindOwnKeys()) {
             stage.compareAndSet(now, new BatchStage.Stalled(single.bytes, deadlineNs, hasOwnKeys));
         }
@@ -374,10 +456,16 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     }
 
     /** The engine has taken the next keys as one operation. Returns the first one's number in the window. */
-    final int onTaken(final int count) {
+    final int onTaken(final Member member, final int count) {
+        member.portion = startPortion(order.peek(), count);
         isAdmitted = true;
         order.remove(count);
         return window.enter(count, 0);
+    }
+
+    /** The values of a batch that seems small may have grown. */
+    private @Nullable Portion startPortion(final int index, final int keys) {
+        return turns.start(index, keys, expectedReplyBytes(), isSmall && repeatsKeys());
     }
 
     private void skip(final int index, final QuorateException error) {
@@ -405,6 +493,11 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     // ---- results
 
     final void keyFailed(final Member member, final int index, final QuorateException ofOperation) {
+        if (member.wasLinkBusy(index) && ofOperation.retryable() && mayRepeatKey()) {
+            member.repeatedCount++;
+            repeated.add(index);
+            return;
+        }
         final QuorateException error =
                 WaitedTime.restate(ofOperation, calls.env().nowNs() - member.calledNs);
         if (error.outcome() == Outcome.INDETERMINATE) {
@@ -419,6 +512,15 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             }
         }
         entries.failed(index, error);
+    }
+
+    /** Writes keep their order, and the get of a near cache may have been joined by other calls. */
+    private boolean repeatsKeys() {
+        return onlyReads() && timeout.isPerKey() && entries.shared() == null && entries.size() > 1;
+    }
+
+    private boolean mayRepeatKey() {
+        return repeatsKeys() && repeats.incrementAndGet() / MOST_REPEATS_PER_KEY < entries.size();
     }
 
     private void countEnds(final int keyCount) {
@@ -507,8 +609,49 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
         long bytes;
 
-        /** Of the values that its keys have brought. */
-        long replyBytes;
+        /** Null if its keys have needed no turn. */
+        @Nullable
+        Portion portion;
+
+        private int repeatedCount;
+
+        // Of the keys that have succeeded, and have not been reported yet.
+        private int replyCount;
+        private long replyBytes;
+        private long carriedBytes;
+
+        /** A key has succeeded, with a value of so many bytes in its reply. */
+        final void onReply(final int index, final int valueBytes) {
+            replyCount++;
+            replyBytes += valueBytes;
+            carriedBytes += portion == null ? 0 : Math.max(entries.length(index), valueBytes);
+            if (valueBytes > Chunk.MAX_ENTRY_BYTES) {
+                // Other keys of its chunk may time out before that ends.
+                reportReplies();
+            }
+        }
+
+        private void reportReplies() {
+            if (replyCount > 0) {
+                window.onReplies(replyCount, replyBytes);
+                if (bringsUnknownValues()) {
+                    turns.budget.noteReplies(replyCount, replyBytes);
+                }
+                if (portion != null) {
+                    portion.onCarried(turns.bytesOf(replyCount, carriedBytes));
+                }
+                replyCount = 0;
+                replyBytes = 0;
+                carriedBytes = 0;
+            }
+        }
+
+        private boolean wasLinkBusy(final int index) {
+            reportReplies();
+            return portion != null
+                    && calls.engine().hearsQuorum(calls.quorumOf(kind))
+                    && portion.onFailure(turns.bytesOf(index, 1, expectedReplyBytes()));
+        }
 
         @Override
         public final boolean hasBlockedCaller() {
@@ -552,19 +695,24 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         /** After its keys have stored their results. A fault has kept some from that. */
         final void onEnded(final int keyCount, final int successes, final @Nullable Throwable fault) {
             open.remove(this);
+            reportReplies();
+            if (portion != null) {
+                portion.end(fault == null ? keyCount : Integer.MAX_VALUE);
+            }
             if (fault != null) {
                 failAsAWhole(fault);
                 return;
             }
             if (successes > 0) {
                 progress.noteBegun();
-                window.onReplies(successes, replyBytes);
                 succeeded.addAndGet(successes);
                 failingSinceNs.set(null);
             }
             if (keyCount > 0) {
                 window.leave(lastNumber, keyCount, bytes, successes > 0);
-                countEnds(keyCount);
+                if (keyCount > repeatedCount) {
+                    countEnds(keyCount - repeatedCount);
+                }
                 pump();
             }
         }

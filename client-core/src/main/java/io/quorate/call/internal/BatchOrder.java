@@ -42,9 +42,14 @@ final class BatchOrder {
     }
 
     void postpone() {
+        repeat(next++);
+    }
+
+    /** The key goes after all others. */
+    void repeat(final int index) {
         if (postponed == null) {
             postponed = new IntArrayQueue();
         }
-        postponed.addInt(next++);
+        postponed.addInt(index);
     }
 }

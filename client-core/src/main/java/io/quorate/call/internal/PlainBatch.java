@@ -58,7 +58,7 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
     }
 
     @Override
-    Offer offer(final int index, final int places, final int freePlaces, final long leftNs) {
+    Offer offer(final int index, final int places, final int freePlaces, final int mostKeys, final long leftNs) {
         if (!fitsChunk(index) || !fitsChunk(index + 1) || !calls.engine().takesChunks(kind)) {
             return Offer.DECLINED;
         }
@@ -69,17 +69,26 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
         }
         // With two chunks in flight, client and nodes work at the same time.
         final int wanted = left <= freePlaces ? left : Math.min(freePlaces, places / 2);
-        if (wanted > Chunk.MAX_KEYS) {
+        final int count = Math.min(Math.min(wanted, mostKeys), Chunk.MAX_KEYS);
+        if (wanted > count) {
             beginBurst();
         }
-        return wanted > 1 && new Part(index, Math.min(wanted, Chunk.MAX_KEYS)).tryBegin(leftNs)
-                ? Offer.TAKEN
-                : Offer.DECLINED;
+        return count > 1 && new Part(index, count).tryBegin(leftNs) ? Offer.TAKEN : Offer.DECLINED;
     }
 
     @Override
     boolean beginsNarrow() {
         return kind == OperationKind.DELETE && entries.wantsPrevious() && entries.size() > calls.batchConcurrency();
+    }
+
+    @Override
+    boolean bringsUnknownValues() {
+        return kind == OperationKind.GET || (kind == OperationKind.DELETE && entries.wantsPrevious());
+    }
+
+    @Override
+    boolean sharesOperations() {
+        return true;
     }
 
     private boolean fitsChunk(final int index) {
@@ -118,7 +127,7 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
     private boolean take(final Member member, final int index, final OperationView view) {
         final QuorateException error = view.error();
         if (error == null) {
-            member.replyBytes += view.valueLength();
+            member.onReply(index, view.valueLength());
             entries.succeeded(index, reader.read(view));
         } else {
             keyFailed(member, index, error);
@@ -270,12 +279,13 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
             final Item item = new Item(first + position);
             item.lastNumber = firstNumber + position;
             item.calledNs = calledNs;
+            item.portion = portion;
             return item;
         }
 
         @Override
         public void onTaken(final int count) {
-            firstNumber = PlainBatch.this.onTaken(count);
+            firstNumber = PlainBatch.this.onTaken(this, count);
             lastNumber = firstNumber + count - 1;
         }
 

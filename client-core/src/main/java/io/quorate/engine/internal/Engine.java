@@ -221,6 +221,11 @@ public interface Engine {
         throw new UnsupportedOperationException(getClass().getName() + " has no " + type.getSimpleName());
     }
 
+    /** {@return whether so many replicas of every key send anything, so that a timeout may be due to a busy link} */
+    default boolean hearsQuorum(final int quorum) {
+        return false;
+    }
+
     /** {@return how many keys of a kind and size the send window takes if an overload has shrunk it; otherwise the highest int} */
     default int keysUnderOverload(final OperationKind kind, final SizeClass size) {
         return Integer.MAX_VALUE;

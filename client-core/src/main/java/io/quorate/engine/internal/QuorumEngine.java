@@ -5,6 +5,7 @@ import io.quorate.engine.NodeStatus;
 import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
 import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.bulk.BulkBudgets;
 import io.quorate.engine.internal.feed.Feeds;
 import io.quorate.engine.internal.local.CopyReads;
 import io.quorate.engine.internal.local.KeyWatches;
@@ -111,6 +112,7 @@ public final class QuorumEngine implements Engine {
     private final OperationStart start;
     private final ChunkStart chunks;
     private final OpenBatches batches;
+    private final BulkBudgets budgets;
     private final PhaseStart phases;
     private final AtomicEngine atomic;
     private final Feeds feeds;
@@ -170,6 +172,7 @@ public final class QuorumEngine implements Engine {
         final RepairQueue repairQueue = new RepairQueue(env, limits.maxPendingRepairs(), limits.repairsPerSecond());
         this.gate = newGate(config, env);
         this.batches = new OpenBatches(env);
+        this.budgets = new BulkBudgets(env);
         this.windows = new SendWindows(new WindowClient(limits.maxInFlight()), windowSettings(config), env.nowNs());
         final SendWindow window = windows.of(SizeClass.SMALL);
         this.slots = new SlotPool<>(
@@ -568,6 +571,12 @@ public final class QuorumEngine implements Engine {
     }
 
     @Override
+    public boolean hearsQuorum(final int quorum) {
+        final Topology current = topology.get();
+        return current != null && current.hearsQuorum(quorum, env.nowNs());
+    }
+
+    @Override
     public boolean lacksQuorum(final byte[] key, final int quorum) {
         final Topology current = topology.get();
         return current != null && current.lacksQuorum(key, quorum);
@@ -641,6 +650,9 @@ public final class QuorumEngine implements Engine {
 
         if (type.isInstance(batches)) {
             return type.cast(batches);
+        }
+        if (type.isInstance(budgets)) {
+            return type.cast(budgets);
         }
         for (final Object part : List.of(
                 start,

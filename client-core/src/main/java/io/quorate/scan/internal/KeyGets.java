@@ -8,7 +8,9 @@ import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.atomic.LeaseGuard;
 import io.quorate.engine.internal.atomic.LeaseQueue;
+import io.quorate.engine.internal.bulk.BulkBudget;
 import io.quorate.engine.internal.operation.OperationStart;
+import io.quorate.engine.internal.scan.Scans;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
@@ -18,6 +20,8 @@ import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.transport.AtomicStates;
 import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,31 +35,73 @@ final class KeyGets {
      * A key that needs a get.
      *
      * @param least a version that the get must not miss, or null
+     * @param valueBytes as a page has shown, or {@link BulkBudget#UNKNOWN}
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Open(boolean isAtomic, byte[] key, @Nullable Version least) {}
+    record Open(boolean isAtomic, byte[] key, @Nullable Version least, long valueBytes) {
+        Open(final boolean isAtomic, final byte[] key, final @Nullable Version least) {
+            this(isAtomic, key, least, BulkBudget.UNKNOWN);
+        }
+    }
 
     private final Calls calls;
     private final ScanQuery query;
+    private final BulkCalls bulk;
+    private final Retries retries;
 
     KeyGets(final Calls calls, final ScanQuery query) {
         this.calls = calls;
         this.query = query;
+        this.bulk = new BulkCalls(calls, query.timeoutNs());
+        this.retries = new Retries(calls.engine().part(Scans.class), calls.env());
     }
 
     int maxAtOnce() {
         return Math.min(MAX_AT_ONCE, calls.batchConcurrency());
     }
 
-    /** Returns those that have a value, once all gets have ended. */
+    /** Returns those that have a value, once all gets have ended. Each has its own timeout, and none begins once one has failed. */
     CompletableFuture<List<FoundKey>> getAll(final List<Open> keys) {
-        final List<CompletableFuture<Optional<FoundKey>>> gets = keys.stream()
-                .map(open -> open.isAtomic ? getAtomic(open.key) : getPlain(open))
-                .toList();
-        return CompletableFuture.allOf(gets.toArray(CompletableFuture<?>[]::new))
+        final List<CompletableFuture<Optional<FoundKey>>> gets = new ArrayList<>();
+        return beginFrom(keys.iterator(), gets)
+                .thenCompose(begun -> CompletableFuture.allOf(gets.toArray(CompletableFuture<?>[]::new)))
                 .thenApply(all -> gets.stream()
                         .flatMap(get -> get.getNow(Optional.empty()).stream())
                         .toList());
+    }
+
+    /** One key at a time waits for its turn, so that other work gets its turns in between. */
+    private CompletableFuture<Boolean> beginFrom(
+            final Iterator<Open> keys, final List<CompletableFuture<Optional<FoundKey>>> gets) {
+        while (keys.hasNext() && gets.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
+            final Open open = keys.next();
+            final long expected =
+                    open.valueBytes == BulkBudget.UNKNOWN ? bulk.reads().replyBytes() : open.valueBytes;
+            final long bytes = expected == BulkBudget.UNKNOWN
+                    ? bulk.reads().limitBytes()
+                    : bulk.bytesOf(open.key.length + expected);
+            final CompletableFuture<Boolean> begun = bulk.turn(bulk.reads(), bytes)
+                    .thenApply(portion ->
+                            gets.add(bulk.read(portion, bytes, () -> get(open), found -> carriedBy(open, found))));
+            if (!begun.isDone() || begun.isCompletedExceptionally()) {
+                return begun.thenCompose(isBegun -> beginFrom(keys, gets));
+            }
+        }
+        return CompletableFuture.completedFuture(true);
+    }
+
+    private long carriedBy(final Open open, final Optional<FoundKey> found) {
+        final int valueBytes = found.map(FoundKey::valueLength).orElse(0);
+        if (open.valueBytes == BulkBudget.UNKNOWN) {
+            bulk.reads().noteReplies(1, valueBytes);
+        }
+        return bulk.bytesOf((long) open.key.length + valueBytes);
+    }
+
+    private CompletableFuture<Optional<FoundKey>> get(final Open open) {
+        return retries.until(
+                calls.env().nowNs() + query.timeoutNs(),
+                leftNs -> open.isAtomic ? getAtomic(open.key) : getPlain(open));
     }
 
     private CompletableFuture<Optional<FoundKey>> getPlain(final Open open) {
@@ -72,9 +118,11 @@ final class KeyGets {
                 result.completeExceptionally(e);
             }
         };
-        calls.engine()
-                .part(OperationStart.class)
-                .get(OperationStart.Intent.LISTED, open.key, 0, open.key.length, query.timeoutNs(), handler, result);
+        final OperationStart start = calls.engine().part(OperationStart.class);
+        if (open.valueBytes > 0) {
+            start.expect(open.key, (int) open.valueBytes);
+        }
+        start.get(OperationStart.Intent.LISTED, open.key, 0, open.key.length, query.timeoutNs(), handler, result);
         return result;
     }
 

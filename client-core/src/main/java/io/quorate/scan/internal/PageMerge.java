@@ -1,6 +1,7 @@
 package io.quorate.scan.internal;
 
 import io.quorate.engine.internal.atomic.LeaseQueue;
+import io.quorate.engine.internal.bulk.BulkBudget;
 import io.quorate.engine.internal.scan.PageAnswer;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.internal.fields.PageCursor;
@@ -44,6 +45,7 @@ final class PageMerge {
     private final boolean[] isAtKey;
     private long latestWallMs;
     private int passedOver;
+    private long longestPageBytes;
 
     PageMerge(
             final RingSnapshot ring,
@@ -63,9 +65,15 @@ final class PageMerge {
                         new PageCursor(page.records(), ring.config().hash());
                 cursors[member] = cursor.next() ? cursor : null;
                 latestWallMs = Math.max(latestWallMs, page.wallMs());
+                longestPageBytes = Math.max(longestPageBytes, page.records().length);
                 passedOver = page.reach() == reach ? page.passedOver() : passedOver;
             }
         }
+    }
+
+    /** About what all members have sent, or are still sending. */
+    long bytes() {
+        return cursors.length * (longestPageBytes + BulkBudget.KEY_OVERHEAD_BYTES);
     }
 
     /** The last token of its last portion. */
@@ -93,7 +101,10 @@ final class PageMerge {
             if (highest != null && !isDecided(slot, highest, nowMs)) {
                 final boolean mustBeFound = highest.isLive() && !highest.isAtomic() && quorums.mayGetsMiss();
                 open.add(new KeyGets.Open(
-                        highest.isAtomic(), highest.key(), mustBeFound ? highest.valueVersion() : null));
+                        highest.isAtomic(),
+                        highest.key(),
+                        mustBeFound ? highest.valueVersion() : null,
+                        highest.valueLength()));
                 getBytes += highest.valueLength();
             } else if (highest != null && highest.isLive()) {
                 found.add(new FoundKey(

@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class PageRound {
-    /** Of all pages of a round together, unless the cluster is very large. */
-    private static final int MAX_ROUND_BYTES = 2 << 20;
-
     private final Topology topology;
     private final ScanQuorums quorums;
     private final ScanQuery query;
@@ -52,9 +49,7 @@ final class PageRound {
         this.answers = new PageAnswer[openCount];
     }
 
-    CompletableFuture<PageMerge> start(final PageSource source, final long timeoutNs) {
-        final int maxBytes =
-                Math.min(source.maxBytes(), Math.max(PageTerms.USUAL_BYTES, MAX_ROUND_BYTES / answers.length));
+    CompletableFuture<PageMerge> start(final PageSource source, final int maxBytes, final long timeoutNs) {
         final PageTerms terms = new PageTerms(span.first(), span.last(), query.wants(), maxBytes);
         for (int i = 0; i < answers.length; i++) {
             final int node = i;

@@ -5,7 +5,10 @@ import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.scan.PageSource;
 import io.quorate.engine.internal.scan.Scans;
 import io.quorate.error.ErrorDetails;
+import io.quorate.error.QuorateException;
 import io.quorate.error.RingMismatchException;
+import io.quorate.error.ValidationException;
+import io.quorate.transport.internal.fields.PageTerms;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +18,22 @@ import org.jspecify.annotations.Nullable;
  * outlasts restarts and changes of members, and holds nothing on the nodes.
  */
 public final class RingWalk implements Walk {
+    /** Of all pages of a round together, unless the cluster is very large. */
+    private static final int MAX_ROUND_BYTES = 2 << 20;
+
+    private static final int SMALLEST_PAGE_BYTES = 4 << 10;
+    private static final int SHRINKING = 4;
+
+    /** A node takes only so many requests for pages from a client, however small they are. */
+    private static final int MOST_ROUNDS = 24;
+
     private final Calls calls;
     private final Scans scans;
     private final PageSource source;
     private final ScanQuery query;
     private final Retries retries;
     private final KeyGets gets;
+    private final BulkCalls bulk;
 
     // Each step completes before the next begins, which publishes these.
     private TokenSpan left;
@@ -34,26 +47,64 @@ public final class RingWalk implements Walk {
         this.query = query;
         this.retries = new Retries(scans, calls.env());
         this.gets = new KeyGets(calls, query);
+        this.bulk = new BulkCalls(calls, query.timeoutNs());
         this.left = span;
     }
 
     @Override
     public CompletableFuture<Step> next() {
-        final long deadlineNs = calls.env().nowNs() + query.timeoutNs();
         final PageMerge begun = merge;
         // A step that fails has used up a part of the merge, so the next try reads the pages again.
         merge = null;
         final CompletableFuture<PageMerge> pages =
-                begun != null ? CompletableFuture.completedFuture(begun) : retries.until(deadlineNs, this::readPages);
+                begun != null ? CompletableFuture.completedFuture(begun) : readPagesInTurn(usualPageBytes());
         return pages.thenCompose(read -> {
             final PageMerge.Portion portion =
                     read.next(gets.maxAtOnce(), calls.env().wallMs());
-            return retries.until(deadlineNs, leftNs -> gets.getAll(portion.open()))
-                    .thenApply(got -> finish(read, portion, got));
+            return gets.getAll(portion.open()).thenApply(got -> finish(read, portion, got));
         });
     }
 
-    private CompletableFuture<PageMerge> readPages(final long timeoutNs) {
+    private int memberCount() {
+        final Topology topology = scans.topology();
+        return topology == null ? 1 : topology.ring().nodeCount();
+    }
+
+    private int usualPageBytes() {
+        final long most = Math.min(source.maxBytes(), Math.max(PageTerms.USUAL_BYTES, MAX_ROUND_BYTES / memberCount()));
+        return (int) Math.min(most, Math.max(SMALLEST_PAGE_BYTES, bulk.reads().shareBytes() / memberCount()));
+    }
+
+    private CompletableFuture<PageMerge> readPagesInTurn(final int pageBytes) {
+        final long bytes =
+                Math.max((long) pageBytes * memberCount(), bulk.reads().limitBytes() / MOST_ROUNDS);
+        return bulk.turn(bulk.reads(), bytes).thenCompose(portion -> {
+            portion.noteShrinkable();
+            final long beganNs = calls.env().nowNs();
+            return bulk.read(portion, bytes, () -> readPages(pageBytes), PageMerge::bytes)
+                    .exceptionallyCompose(failure -> {
+                        final Throwable error = Retries.causeOf(failure);
+                        final boolean isLate = error instanceof QuorateException known
+                                && known.retryable()
+                                && calls.env().nowNs() - beganNs > query.timeoutNs() / 2;
+                        return isLate && pageBytes > SMALLEST_PAGE_BYTES && bulk.hearsMembers()
+                                ? readPagesInTurn(Math.max(SMALLEST_PAGE_BYTES, pageBytes / SHRINKING))
+                                : CompletableFuture.failedFuture(failure);
+                    });
+        });
+    }
+
+    /** A node refuses a page that is too small for its first key. */
+    private CompletableFuture<PageMerge> readPages(final int pageBytes) {
+        final long deadlineNs = calls.env().nowNs() + query.timeoutNs();
+        return retries.until(deadlineNs, leftNs -> readPages(pageBytes, leftNs))
+                .exceptionallyCompose(failure ->
+                        Retries.causeOf(failure) instanceof ValidationException && pageBytes < source.maxBytes()
+                                ? readPages((int) Math.min(source.maxBytes(), (long) SHRINKING * pageBytes))
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<PageMerge> readPages(final int pageBytes, final long timeoutNs) {
         final Topology topology = Retries.require(scans.topology());
         // A client may follow a cluster that has restarted empty. Its keys are not the rest of this scan.
         if (walked != null && walked.isWithdrawn()) {
@@ -62,7 +113,7 @@ public final class RingWalk implements Walk {
                     ErrorDetails.PERMANENT);
         }
         walked = topology;
-        return new PageRound(topology, calls.engine().replication(), query, left).start(source, timeoutNs);
+        return new PageRound(topology, calls.engine().replication(), query, left).start(source, pageBytes, timeoutNs);
     }
 
     private Step finish(final PageMerge read, final PageMerge.Portion portion, final List<FoundKey> got) {

@@ -46,7 +46,7 @@ public interface Walk extends AutoCloseable {
         return new NameWalk(calls, names, query);
     }
 
-    /** Takes the next step, within twice the query's timeout. After a failure, the next call tries the same step again. */
+    /** Takes the next step. Its page and each of its gets wait for their turn, and then have the query's timeout. After a failure, the next call tries the same step again. */
     CompletableFuture<Step> next();
 
     @Override

@@ -6,10 +6,12 @@ import io.quorate.GetResult;
 import io.quorate.KeyResult;
 import io.quorate.PutResult;
 import io.quorate.QuorateClient;
+import io.quorate.call.internal.ClientAccess;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.error.BatchFailedException;
+import io.quorate.scan.internal.BulkCalls;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +55,7 @@ final class Importer {
     private final boolean rewindsAtomicKeys;
     private final Batcher<byte[], GetResult> gets;
     private final Batcher<Item, PutResult> puts;
+    private final BulkCalls atomicWrites;
     private final Pipeline writes = new Pipeline(IN_FLIGHT);
     private final Set<ByteBuffer> keysInFlight = new HashSet<>();
     private final Map<Effect, Long> counts = new EnumMap<>(Effect.class);
@@ -71,9 +74,9 @@ final class Importer {
             final boolean overwrites,
             final boolean rewindsAtomicKeys) {
         this.client = client;
-        this.options = CallOptions.DEFAULT
-                .withWantPrevious(false)
-                .withTimeout(Collections.max(List.of(timeout, SHORTEST_TIMEOUT)));
+        final Duration longTimeout = Collections.max(List.of(timeout, SHORTEST_TIMEOUT));
+        this.options = CallOptions.DEFAULT.withWantPrevious(false).withTimeoutPerKey(longTimeout);
+        this.atomicWrites = new BulkCalls(ClientAccess.callsOf(client), longTimeout.toNanos());
         this.overwrites = overwrites;
         this.clusterAheadMs = medianOffsetMs(client);
         this.rewindsAtomicKeys = rewindsAtomicKeys;
@@ -171,7 +174,12 @@ final class Importer {
         }
         final AsyncAtomicKeys lasting = client.atomic().async().with(options);
         final AsyncAtomicKeys keys = expires == null ? lasting : lasting.withExpiry(expires);
-        return (overwrites ? keys.put(item.key(), item.value()) : keys.putIfAbsent(item.key(), item.value()))
+        return atomicWrites
+                .write(
+                        (long) item.key().length + item.value().length,
+                        () -> overwrites
+                                ? keys.put(item.key(), item.value())
+                                : keys.putIfAbsent(item.key(), item.value()))
                 .thenApply(result -> result.applied()
                         ? Effect.WRITTEN
                         : compare(item, result.value().bytes()));

@@ -68,6 +68,15 @@ public final class Topology {
         return ring.replicaCount() - countUnhealthy() < quorum;
     }
 
+    /** Whether every key has a quorum of replicas that send anything. On a congested link they do, although their calls time out. */
+    public boolean hearsQuorum(final int quorum, final long nowNs) {
+        int heard = ring.replicaCount();
+        for (final Node node : nodes) {
+            heard -= node.isSilent(nowNs) ? 1 : 0;
+        }
+        return heard >= Math.min(quorum, ring.replicaCount());
+    }
+
     /** Whether so many nodes are healthy that some keys may have a quorum of this size. */
     public boolean mayHaveQuorum(final int quorum) {
         return nodes.length - countUnhealthy() >= quorum;

@@ -114,6 +114,14 @@ public final class OperationStart {
         }
     }
 
+    /** Tells the size of a key's value, so that its next get fetches a large one from one replica. */
+    public void expect(final byte[] key, final int valueBytes) {
+        final Topology current = topology.get();
+        if (current != null) {
+            reads.found(current.ring().hash(key, 0, key.length), true, valueBytes);
+        }
+    }
+
     /** Starts or refuses a get; see {@link Engine#begin}. */
     public long get(
             final Intent intent,

@@ -273,6 +273,10 @@ final class LoadedCluster {
         });
     }
 
+    Calls callsOf(final int client) {
+        return calls.get(client);
+    }
+
     AtomicEngine atomic(final int client) {
         return clients.get(client).engine().part(AtomicEngine.class);
     }

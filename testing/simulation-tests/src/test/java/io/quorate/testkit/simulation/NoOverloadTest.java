@@ -37,7 +37,7 @@ final class NoOverloadTest {
 
     @Tag("full")
     @ParameterizedTest
-    @CsvSource({"1000, 600", "1000, 1900", "8000, 600", "8000, 1200"})
+    @CsvSource({"1000, 600", "1000, 1900", "8000, 600", "8000, 1900"})
     void shouldFinishALargeBatchWhenTheLinkIsSlow(final int valueBytes, final int msFor128Keys) {
         assertNoWorse(3, 1, load -> {
             load.value = new byte[valueBytes];

@@ -27,6 +27,7 @@ final class Bandwidth {
     private final Queue<Flow> turns = new ArrayDeque<>();
     private double bytesPerSecond;
     private long stalledUntilNs;
+    private long carriedBytes;
 
     Bandwidth(final SimulatedWorld world, final double bytesPerSecond) {
         this.world = world;
@@ -35,6 +36,10 @@ final class Bandwidth {
 
     void setRate(final double newBytesPerSecond) {
         bytesPerSecond = newBytesPerSecond;
+    }
+
+    long carriedBytes() {
+        return carriedBytes;
     }
 
     void stallUntil(final long untilNs) {
@@ -47,6 +52,7 @@ final class Bandwidth {
         final long takesNs = (long) ((double) packet.bytes() * SECOND_NS / bytesPerSecond);
         world.at(Math.max(world.nowNs(), stalledUntilNs) + takesNs, () -> {
             turns.remove();
+            carriedBytes += packet.bytes();
             flow.onCarried();
             if (!flow.socket.isEmpty()) {
                 turns.add(flow);
@@ -63,6 +69,9 @@ final class Bandwidth {
         private final Queue<Packet> socket = new ArrayDeque<>();
         private final Queue<Message> large = new ArrayDeque<>();
         private long sentOfFirst;
+        private long pieceNs = Long.MIN_VALUE;
+        private long carriedNs = Long.MIN_VALUE;
+        private final PieceWindow window = new PieceWindow();
         private long credit = PieceWindow.BYTES;
 
         Flow(final SimulatedNetwork.Route route) {
@@ -76,6 +85,10 @@ final class Bandwidth {
             } else {
                 write(new Packet(message.bytes(), false, message.delivery()));
             }
+        }
+
+        boolean hasCarriedSince(final long instantNs, final boolean onlyPieces) {
+            return (onlyPieces ? pieceNs + route.roundTripNs() : carriedNs + route.roundTripNs() / 2) >= instantNs;
         }
 
         /** The connection has broken. Only the packet that the link is carrying still arrives. */
@@ -99,13 +112,14 @@ final class Bandwidth {
         }
 
         private void writePieces() {
-            while (credit > 0 && !large.isEmpty()) {
+            while ((route.isDirect() ? window.isOpen() : credit > 0) && !large.isEmpty()) {
                 final Message first = large.element();
                 if (sentOfFirst == 0 && world.nowNs() > first.expiresNs()) {
                     large.remove();
                     continue;
                 }
-                final long bytes = Math.min(PIECE_BYTES, first.bytes() - sentOfFirst);
+                final int wanted = (int) Math.min(PIECE_BYTES, first.bytes() - sentOfFirst);
+                final long bytes = route.isDirect() ? window.take(wanted, world.nowNs()) : wanted;
                 credit -= bytes;
                 sentOfFirst = (sentOfFirst + bytes) % first.bytes();
                 write(new Packet(bytes, true, sentOfFirst == 0 ? large.remove().delivery() : null));
@@ -114,9 +128,14 @@ final class Bandwidth {
 
         private void onCarried() {
             final Packet packet = socket.remove();
+            carriedNs = world.nowNs();
             if (packet.isPiece()) {
+                pieceNs = carriedNs;
                 world.after(route.roundTripNs(), () -> {
                     credit += packet.bytes();
+                    if (route.isDirect()) {
+                        window.onCredit((int) packet.bytes(), world.nowNs());
+                    }
                     writePieces();
                 });
             }

@@ -255,6 +255,11 @@ final class SimulatedConnection implements ReplicaConnection {
     }
 
     @Override
+    public boolean wasHeardWithin(final long periodNs) {
+        return replies.hasCarriedSince(world.nowNs() - periodNs) || requests.hasCarriedSince(world.nowNs() - periodNs);
+    }
+
+    @Override
     public boolean mayHaveDuplicated() {
         return hasDuplicated;
     }

@@ -20,6 +20,7 @@ final class SimulatedNetwork {
         private long heldUntilNs;
         private long storesHeldUntilNs;
         private long distanceNs;
+        private boolean isDirect;
         private boolean carriesHeldRequests = true;
         private @Nullable Bandwidth up;
         private @Nullable Bandwidth down;
@@ -51,6 +52,15 @@ final class SimulatedNetwork {
         void limitBandwidth(final Bandwidth ofRequests, final Bandwidth ofReplies) {
             up = ofRequests;
             down = ofReplies;
+        }
+
+        /** As on the direct transport, the window of pieces then adapts, and the client notices bytes that complete no reply in time. */
+        void makeDirect() {
+            isDirect = true;
+        }
+
+        boolean isDirect() {
+            return isDirect;
         }
 
         int client() {
@@ -96,6 +106,11 @@ final class SimulatedNetwork {
 
         String name() {
             return name;
+        }
+
+        /** Whether the client has heard of its bytes. Of its own, it hears by the credit for pieces. */
+        boolean hasCarriedSince(final long instantNs) {
+            return route.isDirect && flow != null && flow.hasCarriedSince(instantNs, requests);
         }
 
         /** Drops what waits for bandwidth, since the connection has broken. */
