@@ -29,7 +29,7 @@ public final class PacketFuzz {
     private final PieceWindow window = new PieceWindow();
 
     private PacketFuzz() {
-        window.take(Packets.MAX_BODY_BYTES);
+        window.take(Packets.MAX_BODY_BYTES, 0);
     }
 
     /** Writes a few conversations, for the fuzzer to start from, into the directory that is named by the argument. */
@@ -70,7 +70,7 @@ public final class PacketFuzz {
             case Packets.WELCOME -> seen.add(Welcome.of(packet).toString());
             case Packets.GOODBYE -> seen.add(Goodbye.of(packet).toString());
             case Packets.FRAME -> onFrame(packet.buffer(), packet.offset(), packet.length(), false);
-            case Packets.CREDIT -> window.onCredit(packet);
+            case Packets.CREDIT -> window.onCredit(packet.intAt(0), 0);
             case Packets.PING, Packets.PONG -> seen.add("ping or pong");
             case Packets.LARGE -> {
                 pieces.onLarge(packet);

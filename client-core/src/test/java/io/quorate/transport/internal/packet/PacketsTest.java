@@ -118,11 +118,34 @@ class PacketsTest {
     @Test
     void shouldRefuseCreditWhenItIsForMoreThanWasSent() {
         final PieceWindow window = new PieceWindow();
-        window.take(10);
-        final PacketReader credit = readerOf(
-                Packets.begin(Packets.CREDIT, Packets.CREDIT_BYTES).putInt(11).array());
+        window.take(10, 0);
 
-        assertThrows(FrameFormatException.class, () -> window.onCredit(credit));
+        assertThrows(FrameFormatException.class, () -> window.onCredit(11, 0));
+    }
+
+    @Test
+    void shouldWidenTheWindowOnlyWhenADistantLinkHasNoQueue() {
+        final long ms = 1_000_000;
+        assertEquals(PieceWindow.BYTES, bytesAfter(ms, ms, ms));
+        assertEquals(8 * PieceWindow.BYTES, bytesAfter(80 * ms, 80 * ms, 80 * ms));
+        assertEquals(PieceWindow.BYTES, bytesAfter(80 * ms, 160 * ms, 160 * ms));
+    }
+
+    /** How much a window takes after it was filled, and credited after each of these times. */
+    private static int bytesAfter(final long... roundTripsNs) {
+        final PieceWindow window = new PieceWindow();
+        for (final long roundTripNs : roundTripsNs) {
+            window.onCredit(fill(window), roundTripNs);
+        }
+        return fill(window);
+    }
+
+    private static int fill(final PieceWindow window) {
+        int bytes = 0;
+        while (window.isOpen()) {
+            bytes += window.take(Integer.MAX_VALUE, 0);
+        }
+        return bytes;
     }
 
     @Test

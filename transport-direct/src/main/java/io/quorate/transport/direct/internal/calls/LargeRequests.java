@@ -74,7 +74,7 @@ final class LargeRequests {
                         .putInt(table.length(call))
                         .putLong(table.id(call));
             }
-            final int bytes = window.take(table.length(call) - sentBytes);
+            final int bytes = window.take(table.length(call) - sentBytes, nowNs);
             out.begin(Packets.PIECE, bytes).put(frame.array(), sentBytes, bytes);
             sentBytes += bytes;
             if (sentBytes == table.length(call)) {
@@ -88,7 +88,7 @@ final class LargeRequests {
     }
 
     void onCredit(final PacketReader packet) {
-        window.onCredit(packet);
+        window.onCredit(packet.intAt(0), System.nanoTime());
     }
 
     /** Offers each call to {@code ends}, and keeps those that it declines, in their order. */

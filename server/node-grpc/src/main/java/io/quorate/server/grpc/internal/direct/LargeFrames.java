@@ -159,7 +159,7 @@ final class LargeFrames {
     }
 
     void onCredit(final PacketReader packet) {
-        window.onCredit(packet);
+        window.onCredit(packet.intAt(0), System.nanoTime());
     }
 
     boolean canWrite() {
@@ -179,7 +179,7 @@ final class LargeFrames {
                     .writeIntLE(frame.limit())
                     .writeLongLE(answer.callId);
         }
-        final int bytes = window.take(frame.limit() - sentBytes);
+        final int bytes = window.take(frame.limit() - sentBytes, nowNs);
         out.begin(Packets.PIECE, bytes).writeBytes(frame.array(), sentBytes, bytes);
         sentBytes += bytes;
         leaving.moved();
