@@ -75,7 +75,7 @@ record ScanCalls(Calls calls, int kind, CallOptions usual) {
                     ErrorDetails.PERMANENT);
         }
         final int wants = kind | (options.wantsValues() ? PageTerms.VALUES : 0);
-        return Walk.start(calls, new ScanQuery(prefix.clone(), wants, timeoutNs(options)), options.span());
+        return options.start(calls, new ScanQuery(prefix.clone(), wants, timeoutNs(options)));
     }
 
     private static <E> List<E> entriesOf(final Walk.Step step, final Function<FoundKey, @Nullable E> convert) {

@@ -1,8 +1,12 @@
 package io.quorate;
 
+import io.quorate.call.internal.Calls;
+import io.quorate.scan.internal.CursorWalk;
+import io.quorate.scan.internal.ScanCursor;
+import io.quorate.scan.internal.ScanQuery;
 import io.quorate.scan.internal.TokenSpan;
+import io.quorate.scan.internal.Walk;
 import java.util.Objects;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,20 +18,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScanOptions {
     /** All keys, from the start, with their values. */
-    public static final ScanOptions DEFAULT = new ScanOptions(TokenSpan.ALL, OptionalLong.empty(), true, null);
+    public static final ScanOptions DEFAULT = new ScanOptions(TokenSpan.ALL, null, true, null);
 
     private final TokenSpan part;
-    private final OptionalLong nextToken;
+    private final @Nullable ScanCursor after;
     private final boolean wantsValues;
     private final @Nullable CallOptions callOptions;
 
     private ScanOptions(
             final TokenSpan part,
-            final OptionalLong nextToken,
+            final @Nullable ScanCursor after,
             final boolean wantsValues,
             final @Nullable CallOptions callOptions) {
         this.part = part;
-        this.nextToken = nextToken;
+        this.after = after;
         this.wantsValues = wantsValues;
         this.callOptions = callOptions;
     }
@@ -35,16 +39,12 @@ public final class ScanOptions {
     /**
      * Returns a copy that goes on behind a page. Any client of the cluster may do that, at any later time.
      *
-     * @param cursor the {@link ScanPage#cursor()} of a scan with the same part; null for the start
+     * @param cursor the {@link ScanPage#cursor()} of a scan with the same prefix, part and kind of key, or else the scan throws an {@link IllegalArgumentException}; null for the start
      * @return the changed copy
      * @throws IllegalArgumentException if it is no cursor
      */
     public ScanOptions after(final @Nullable String cursor) {
-        return new ScanOptions(
-                part,
-                cursor == null ? OptionalLong.empty() : OptionalLong.of(TokenSpan.tokenOf(cursor)),
-                wantsValues,
-                callOptions);
+        return new ScanOptions(part, cursor == null ? null : ScanCursor.parse(cursor), wantsValues, callOptions);
     }
 
     /**
@@ -56,12 +56,12 @@ public final class ScanOptions {
      * @throws IllegalArgumentException if there is no such part
      */
     public ScanOptions part(final int index, final int count) {
-        return new ScanOptions(TokenSpan.ofPart(index, count), nextToken, wantsValues, callOptions);
+        return new ScanOptions(TokenSpan.ofPart(index, count), after, wantsValues, callOptions);
     }
 
     /** {@return a copy whose entries have no values, so that the nodes need not send them} */
     public ScanOptions keysOnly() {
-        return new ScanOptions(part, nextToken, false, callOptions);
+        return new ScanOptions(part, after, false, callOptions);
     }
 
     /**
@@ -71,11 +71,11 @@ public final class ScanOptions {
      * @return the changed copy
      */
     public ScanOptions with(final CallOptions options) {
-        return new ScanOptions(part, nextToken, wantsValues, Objects.requireNonNull(options, "options"));
+        return new ScanOptions(part, after, wantsValues, Objects.requireNonNull(options, "options"));
     }
 
-    TokenSpan span() {
-        return nextToken.isEmpty() ? part : part.from(nextToken.getAsLong());
+    Walk start(final Calls calls, final ScanQuery query) {
+        return new CursorWalk(calls, query, part, after);
     }
 
     boolean wantsValues() {

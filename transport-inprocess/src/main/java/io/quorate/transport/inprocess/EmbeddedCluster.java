@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,6 +40,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     /** So that the largest value fits the bytes that a client has in flight by default. */
     private static final int MAX_CLIENT_VALUE_BYTES = 32 << 20;
 
+    private final UUID id = UUID.randomUUID();
     private final EmbeddedClusterConfig config;
     private final Env env;
 
@@ -416,5 +418,9 @@ public final class EmbeddedCluster implements AutoCloseable {
         if (closed) {
             throw new IllegalStateException("the embedded cluster is closed");
         }
+    }
+
+    UUID id() {
+        return id;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.transport.inprocess;
 
+import io.quorate.engine.internal.scan.Scans;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.thread.internal.PerThread;
 import io.quorate.transport.DialTimeout;
@@ -69,6 +70,9 @@ public final class InProcessTransport implements Transport {
 
     @Override
     public <T> @Nullable T unwrap(final Class<T> type) {
+        if (type == Scans.OwnCluster.class) {
+            return type.cast(new Scans.OwnCluster(cluster.id()));
+        }
         return type == TransportTime.class ? type.cast(time) : null;
     }
 

@@ -7,6 +7,7 @@ import io.quorate.time.Env;
 import io.quorate.transport.Transport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +17,16 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. No task runs under the lock.
  */
 public final class Scans {
+    /** What {@code Transport.unwrap} gives for a cluster that lives in this process, whose nodes tell no history. */
+    public record OwnCluster(UUID id) {}
+
     private record Task(long atNs, Runnable action) {}
 
     private final Env env;
     private final CurrentTopology topology;
     private final PageRequests pages;
     private final @Nullable NameLister names;
+    private final @Nullable OwnCluster ownCluster;
     private final List<Task> tasks = new ArrayList<>();
     private volatile boolean hasTasks;
     private volatile boolean isClosed;
@@ -31,6 +36,7 @@ public final class Scans {
         this.env = env;
         this.topology = topology;
         this.pages = new PageRequests(env, transport, listener);
+        this.ownCluster = transport.unwrap(OwnCluster.class);
         this.names = transport.unwrap(NameLister.class);
     }
 
@@ -46,6 +52,10 @@ public final class Scans {
     /** Null unless the replicas have no pages. */
     public @Nullable NameLister names() {
         return names;
+    }
+
+    public @Nullable OwnCluster ownCluster() {
+        return ownCluster;
     }
 
     public boolean isClosed() {
