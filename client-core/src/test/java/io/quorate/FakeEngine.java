@@ -46,7 +46,7 @@ final class FakeEngine implements Engine {
     private final Map<Long, Begun> byToken = new ConcurrentHashMap<>();
     private final BlockingQueue<Long> cancelled = new LinkedBlockingQueue<>();
     private final AdmissionGate gate = new AdmissionGate(10_000, 64 << 20, new ManualEnv());
-    private final BulkBudgets budgets = new BulkBudgets(new ManualEnv());
+    private final BulkBudgets budgets = budgetsForSmallValues();
     private final OpenBatches batches = new OpenBatches(new ManualEnv());
     private final AtomicLong tokens = new AtomicLong();
     private final ClientMetrics metrics = new ClientMetrics(new NoGauges());
@@ -239,6 +239,14 @@ final class FakeEngine implements Engine {
     @Override
     public <T> T part(final Class<T> type) {
         return type.cast(type.isInstance(gate) ? gate : type.isInstance(budgets) ? budgets : batches);
+    }
+
+    /** Those of a client that has seen replies, so that a batch does not begin with one key. */
+    private static BulkBudgets budgetsForSmallValues() {
+        final BulkBudgets budgets = new BulkBudgets(new ManualEnv());
+        budgets.reads().noteReplies(1, 0);
+        budgets.writes().noteReplies(1, 0);
+        return budgets;
     }
 
     @Override

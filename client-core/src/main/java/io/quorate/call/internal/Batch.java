@@ -421,7 +421,12 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         single.bytes = (long) key.length + value.length;
         single.lastNumber = window.enter(1, single.bytes);
         single.portion = startPortion(single.index, 1);
-        single.begin(key, value, leftNs);
+        try {
+            single.begin(key, value, leftNs);
+        } catch (final Throwable fault) {
+            single.endPortion(1);
+            throw fault;
+        }
         if (single.admissionState() != AdmissionState.DEFERRED) {
             isAdmitted = true;
         } else if (!mayWait(now)) {
@@ -435,9 +440,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             return true;
         }
         window.withdraw(single.bytes);
-        if (single.portion != null) {
-            single.portion.withdraw();
-        }
+        single.endPortion(1);
         if (!(now instanceof BatchStage.Stalled stalled) || stalled.isBehindOwnKeys()) {
             stage.compareAndSet(now, new BatchStage.Stalled(single.bytes, deadlineNs, hasOwnKeys));
         }
@@ -646,6 +649,12 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             }
         }
 
+        final void endPortion(final int keyCount) {
+            if (portion != null) {
+                portion.end(keyCount);
+            }
+        }
+
         private boolean wasLinkBusy(final int index) {
             reportReplies();
             return portion != null
@@ -696,9 +705,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         final void onEnded(final int keyCount, final int successes, final @Nullable Throwable fault) {
             open.remove(this);
             reportReplies();
-            if (portion != null) {
-                portion.end(fault == null ? keyCount : Integer.MAX_VALUE);
-            }
+            endPortion(fault == null ? keyCount : Integer.MAX_VALUE);
             if (fault != null) {
                 failAsAWhole(fault);
                 return;
