@@ -64,6 +64,9 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     /** A batch does not repeat its reads for ever while other work keeps the link busy. */
     private static final int MOST_REPEATS_PER_KEY = 16;
 
+    /** So few reads spend no round trip to learn the size of their values. If those are too large, the reads are repeated. */
+    private static final int FEW_READS = 16;
+
     /** What became of an offer to start several keys as one operation. */
     enum Offer {
         TAKEN,
@@ -173,7 +176,8 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
     /** What the reply to a key may have. A put probably replaces a value that is like its own. */
     private long expectedReplyBytes() {
-        return bringsUnknownValues() ? turns.budget.replyBytes() : 0;
+        final long bytes = bringsUnknownValues() ? turns.budget.replyBytes() : 0;
+        return onlyReads() && entries.size() <= FEW_READS ? Math.max(0, bytes) : bytes;
     }
 
     /** The pumping thread has started all that it may. */
