@@ -122,7 +122,10 @@
               <!-- As the launcher sets it for a node. -->
               <arg>-XX:InitiatingHeapOccupancyPercent=75</arg>
               <arg>-XX:SharedArchiveFile=/opt/java/lib/quorate.jsa</arg>
-              <arg>-Xlog:cds*=off</arg>
+              <!-- As in the launcher: standard output is for the result. -->
+              <arg>-Xlog:all=off:stdout</arg>
+              <arg>-Xlog:all=warning,cds*=off:stderr</arg>
+              <arg>-XX:+DisplayVMOutputToStderr</arg>
               <arg>-jar</arg>
               <arg>/opt/quorate/lib/quorate.jar</arg>
             </entrypoint>

@@ -22,7 +22,8 @@ class CliManualTest {
             program's help, and describes each option once. `./quorate COMMAND --help` shows all options of one command.
 
             The general options and the exit codes under [quorate](#quorate) apply to every command. Exit code 70 comes from the
-            launcher: Java or Maven is missing or too old, or the build failed.
+            launcher: Java or Maven is missing or too old, the build failed, or the JVM cannot start. To find that out, the launcher
+            starts the JVM once on trial, with the same options and agents. The JVM's own messages go to standard error.
 
             """;
 

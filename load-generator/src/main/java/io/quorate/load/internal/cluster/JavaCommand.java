@@ -16,6 +16,8 @@ final class JavaCommand {
             "--add-exports=",
             "--add-opens=",
             "-XX:SharedArchiveFile=",
+            "-Xlog:all=off:stdout",
+            "-Xlog:all=warning:stderr",
             "-Xlog:cds");
 
     private static final String MAIN_CLASS = "io.quorate.cli.Quorate";

@@ -333,7 +333,8 @@ class LauncherTest {
         assertSucceeds(ended);
         final String jar = "-jar " + root.resolve("target/launcher/quorate.jar");
         assertEquals(
-                (options == null ? "" : options + " ") + jar + " " + command + " -Xmx-is-no-option-here",
+                "-Xlog:all=off:stdout -Xlog:all=warning:stderr -XX:+DisplayVMOutputToStderr "
+                        + (options == null ? "" : options + " ") + jar + " " + command + " -Xmx-is-no-option-here",
                 ended.out.trim());
     }
 
@@ -345,6 +346,43 @@ class LauncherTest {
                 builder(root.resolve("quorate"), Path.of(System.getProperty("java.home")), "run");
         builder.environment().put(variable, "-Xmx64m");
         assertSucceeds(end(builder.start()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "QUORATE_JAVA_OPTS, -Xmx1k, Too small maximum heap",
+        "QUORATE_JAVA_OPTS, -XX:+NoSuchOption, NoSuchOption",
+        "JAVA_TOOL_OPTIONS, -javaagent:absent.jar, absent.jar"
+    })
+    void shouldExitWithItsOwnCodeWhenTheJvmCannotStart(final String variable, final String option, final String cause)
+            throws Exception {
+        final Ended ended = getWith(variable, option);
+
+        assertEquals(new Ended(70, "", ended.err), ended);
+        assertTrue(ended.err.contains(variable) && ended.err.contains(cause), ended.err);
+    }
+
+    /** The JVM has a log, and an older stream beside it. */
+    @ParameterizedTest
+    @CsvSource({
+        "QUORATE_JAVA_OPTS, -XX:+UseSerialGC -Xmx64m -XX:NewSize=32m -XX:MaxNewSize=16m, [warning]",
+        "JAVA_TOOL_OPTIONS, -XX:+UseSerialGC -Xmx64m -Xmn128m, ''",
+        "QUORATE_JAVA_OPTS, -XX:+PrintCommandLineFlags, -XX:MaxHeapSize"
+    })
+    void shouldPrintOnlyTheResultWhenTheJvmHasSomethingToSay(
+            final String variable, final String options, final String said) throws Exception {
+        final Ended ended = getWith(variable, options);
+
+        assertSucceeds(ended);
+        assertTrue(ended.out.matches("\\d+ \\[get]\n") && ended.err.contains(said), ended.toString());
+    }
+
+    private Ended getWith(final String variable, final String options) throws Exception {
+        beBuilt(root);
+        final ProcessBuilder builder =
+                builder(root.resolve("quorate"), Path.of(System.getProperty("java.home")), "get");
+        builder.environment().put(variable, options);
+        return end(builder.start());
     }
 
     @Test
@@ -420,7 +458,7 @@ class LauncherTest {
     }
 
     private static String archiveOf(final Ended ended) {
-        final Matcher option = Pattern.compile("-XX:SharedArchiveFile=(.*\\.jsa) -Xlog:cds\\*=off ")
+        final Matcher option = Pattern.compile("-XX:SharedArchiveFile=(.*\\.jsa) -Xlog:cds\\*=off:stderr ")
                 .matcher(ended.out);
         assertTrue(option.find(), ended.toString());
         return option.group(1);
