@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,6 +108,26 @@ class ImportFileTest {
             }
         }
         assertTrue(refusal(utf8("PK\3\4")).contains("zip archive"));
+    }
+
+    @Test
+    void shouldNameTheCauseWhenALaterPartOfACompressedFileIsCutOff() throws IOException {
+        final String line = "{\"key\":\"a\",\"value\":\"b\"}\n";
+        for (final byte[] part : List.of(gzip(line), Zstd.compress(utf8(line)))) {
+            final byte[] joined = ByteBuffer.allocate(3 * part.length)
+                    .put(part)
+                    .put(part)
+                    .put(part)
+                    .array();
+            for (int length = part.length; length <= joined.length; length++) {
+                final byte[] start = Arrays.copyOf(joined, length);
+                if (length % part.length == 0) {
+                    assertEquals(length / part.length, read(start).size());
+                } else {
+                    assertTrue(refusal(start).contains("cut off or damaged"), refusal(start));
+                }
+            }
+        }
     }
 
     @Test

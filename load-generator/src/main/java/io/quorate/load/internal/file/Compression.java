@@ -1,17 +1,14 @@
 package io.quorate.load.internal.file;
 
-import com.github.luben.zstd.ZstdIOException;
-import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
-import java.io.EOFException;
-import java.io.FilterInputStream;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipException;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.apache.commons.io.input.ProxyInputStream;
 
 /** Unpacks the files that are read line by line, and that users compress because they are large. */
 public final class Compression {
@@ -41,6 +38,15 @@ public final class Compression {
         }
     }
 
+    /** The libraries report damage by many types of exception. */
+    private static final class DamagedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        DamagedException(final IOException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
     /** {@return the content of a stream that is plain, gzip or zstd. Closing it closes the stream} */
     public static InputStream unpacked(final InputStream bytes) throws IOException {
         final PushbackInputStream raw = new PushbackInputStream(bytes, MAGIC_BYTES);
@@ -48,12 +54,20 @@ public final class Compression {
         raw.unread(start);
         final String magic = HexFormat.of().formatHex(start);
         if (magic.startsWith("1f8b")) {
-            return new GZIPInputStream(new NeverDry(raw), BUFFER_BYTES);
+            // Java's own stream takes a later member that is cut off in its header for the end of the file.
+            try {
+                return new Unpacked(GzipCompressorInputStream.builder()
+                        .setInputStream(new BufferedInputStream(raw, BUFFER_BYTES))
+                        .setDecompressConcatenated(true)
+                        .get());
+            } catch (final IOException e) {
+                throw new DamagedException(e);
+            }
         }
         // pzstd begins with a frame that is to be skipped.
         if (magic.equals("28b52ffd") || magic.equals("502a4d18")) {
             try {
-                return new ZstdInputStreamNoFinalizer(new NeverDry(raw));
+                return new Unpacked(new ZstdFrames(raw));
             } catch (final LinkageError e) {
                 throw new UnreadableException(
                         "the library for zstd does not load here (" + e + "): unpack the file", e);
@@ -68,7 +82,7 @@ public final class Compression {
 
     /** {@return whether an error of a read comes from compressed data that is cut off or damaged} */
     public static boolean isDamage(final IOException e) {
-        return e instanceof EOFException || e instanceof ZipException || e instanceof ZstdIOException;
+        return e instanceof DamagedException;
     }
 
     /** {@return the cause and the fix, if a read of such a stream has failed after that many lines} */
@@ -84,15 +98,14 @@ public final class Compression {
                 + "): fetch it again, or unpack what there is";
     }
 
-    /** Java 17 takes the end of one of several joined gzip files for the end of all, if a pipe happens to be empty at that moment. */
-    private static final class NeverDry extends FilterInputStream {
-        NeverDry(final InputStream in) {
+    private static final class Unpacked extends ProxyInputStream {
+        Unpacked(final InputStream in) {
             super(in);
         }
 
         @Override
-        public int available() {
-            return 1;
+        protected void handleIOException(final IOException e) throws IOException {
+            throw new DamagedException(e);
         }
     }
 }

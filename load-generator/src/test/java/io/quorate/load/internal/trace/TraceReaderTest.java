@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.github.luben.zstd.Zstd;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -139,6 +142,17 @@ class TraceReaderTest {
         assertRefused(
                 file("1.0 [0 a:1] \"SADD\"" + arguments + "1.0 [0 a:1] \"MGET\"" + arguments),
                 "line 2: MGET has 100001 arguments, and can have 100000");
+    }
+
+    @Test
+    void shouldRefuseWhenALaterFrameIsCutOff() throws IOException {
+        final byte[] frame = Zstd.compress("1,get,a,1\n".getBytes(StandardCharsets.US_ASCII));
+        final byte[] cut = ByteBuffer.allocate(2 * frame.length - 1)
+                .put(frame)
+                .put(frame, 0, frame.length - 1)
+                .array();
+
+        assertRefused(Files.write(temp.resolve("cut"), cut), "the file is cut off");
     }
 
     @Test
