@@ -9,6 +9,7 @@ import io.quorate.cli.support.internal.option.TargetCluster;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.UsageError;
+import io.quorate.ring.KeyHash;
 import io.quorate.scan.internal.TokenSpan;
 import io.quorate.transport.internal.fields.PageTerms;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -71,12 +73,13 @@ public final class ExportCommand extends ListingCommand {
         } else {
             refuseOptionsOfBackups();
             try (QuorateClient client = connect()) {
-                final String mark = markOf(client);
+                final byte[] prefix = prefix(client);
+                final String mark = markOf(client, prefix);
                 final TokenSpan span = resume == null ? TokenSpan.ALL : resumeAt(resume, mark);
                 if (resume == null) {
                     out.line(ItemJson.header());
                 }
-                listing(client)
+                listing(client, prefix)
                         .run(
                                 PageTerms.PLAIN | PageTerms.ATOMIC | PageTerms.VALUES,
                                 span,
@@ -96,16 +99,14 @@ public final class ExportCommand extends ListingCommand {
                         : "; left out " + Numbers.counted(leaseCount, "lease")
                                 + ", which only the holder can renew or release")
                 + (expiredCount == 0 ? "" : "; left out " + Numbers.counted(expiredCount, "key") + " that had expired")
-                + (count + leaseCount + expiredCount == 0
-                        ? Hints.onPrefix(new String(prefix(), StandardCharsets.UTF_8))
-                        : "");
+                + (count + leaseCount + expiredCount == 0 ? Hints.onPrefix(typedPrefix()) : "");
     }
 
     /** The rest of an export makes sense only for the same prefix in the same cluster. */
-    private String markOf(final QuorateClient client) {
+    private static String markOf(final QuorateClient client, final byte[] prefix) {
         final CRC32C sum = new CRC32C();
         sum.update(String.valueOf(TargetCluster.of(client).history()).getBytes(StandardCharsets.UTF_8));
-        sum.update(prefix());
+        sum.update(prefix);
         return Long.toHexString(sum.getValue()) + "-";
     }
 
@@ -160,30 +161,36 @@ public final class ExportCommand extends ListingCommand {
         refuseOptionsOfClients();
         final Path hashKeyFile = spec.findOption("--hash-key-file").getValue();
         final Instant now = Instant.now();
-        final byte[] prefix = prefix();
-        final String word = new String(prefix, StandardCharsets.UTF_8);
+        final String word = typedPrefix();
         if (backups.isUnlistedBackup(word)) {
             throw new UsageError(
                     spec,
                     word + " is a backup, but stands in the place of the prefix: write " + BackupScan.OPTION
                             + " before each backup. If it is a prefix, run the command in another directory");
         }
-        backups.run(
-                hashKeyFile == null ? List.of() : List.of(HashKeyFile.read(spec, hashKeyFile)),
-                pace::say,
-                () -> out.line(ItemJson.header()),
-                record -> {
-                    pace.step();
-                    final Item item = Item.of(record);
-                    if (item == null || item.isQueue() || !Listing.hasPrefix(item.key(), prefix)) {
-                        return;
-                    }
-                    if (item.expires() != null && item.expires().isBefore(now)) {
-                        expiredCount++;
-                    } else {
-                        write(item, out);
-                    }
-                });
+        final List<KeyHash> hashes = hashKeyFile == null ? List.of() : List.of(HashKeyFile.read(spec, hashKeyFile));
+        final byte[] prefix = new TypedKey(word).choose(reading -> {
+            final AtomicBoolean isFound = new AtomicBoolean();
+            backups.run(hashes, line -> {}, () -> {}, record -> {
+                final Item item = Item.of(record);
+                if (item != null && !item.isQueue() && Listing.hasPrefix(item.key(), reading)) {
+                    isFound.set(true);
+                }
+            });
+            return isFound.get();
+        });
+        backups.run(hashes, pace::say, () -> out.line(ItemJson.header()), record -> {
+            pace.step();
+            final Item item = Item.of(record);
+            if (item == null || item.isQueue() || !Listing.hasPrefix(item.key(), prefix)) {
+                return;
+            }
+            if (item.expires() != null && item.expires().isBefore(now)) {
+                expiredCount++;
+            } else {
+                write(item, out);
+            }
+        });
         if (atomicCount > 0) {
             pace.say(
                     "an import creates the atomic keys that are absent, so a deleted session or token returns. With --overwrite it takes"

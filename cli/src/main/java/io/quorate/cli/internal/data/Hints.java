@@ -43,12 +43,8 @@ public final class Hints {
     /** {@return a remark if the other key space has a key of this name} Throws if too few replicas answer. */
     public static Optional<String> onOtherKind(
             final QuorateClient client, final Item.Kind kind, final byte[] key, final String command) {
-        try {
-            if (!exists(client, kind.other(), key).join()) {
-                return Optional.empty();
-            }
-        } catch (final CompletionException e) {
-            throw e.getCause() instanceof QuorateException cause ? cause : e;
+        if (!has(client, kind.other(), key)) {
+            return Optional.empty();
         }
         final String ofAtomicKeys = command.equals("watch") ? "watch --atomic" : "atomic " + command;
         return Optional.of(
@@ -63,6 +59,15 @@ public final class Hints {
                 ? Optional.of(
                         "a key is no pattern: for all keys that begin alike, use 'quorate keys PREFIX' or 'quorate delete --prefix'")
                 : Optional.empty();
+    }
+
+    /** Waits for {@link #exists}, and throws if too few replicas answer. */
+    static boolean has(final QuorateClient client, final Item.Kind kind, final byte[] key) {
+        try {
+            return exists(client, kind, key).join();
+        } catch (final CompletionException e) {
+            throw e.getCause() instanceof QuorateException cause ? cause : e;
+        }
     }
 
     /** False also if it can never be read: a user may have access to only one key space, and old servers have only one. */

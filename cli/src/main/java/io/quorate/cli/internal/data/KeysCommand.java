@@ -62,9 +62,10 @@ public final class KeysCommand extends ListingCommand {
     }
 
     private String print(final QuorateClient client, final Output out) throws InterruptedException {
-        final Summary summary = new Summary(prefix().length);
+        final byte[] prefix = prefix(client);
+        final Summary summary = new Summary(prefix.length);
         final Pipeline queues = new Pipeline(Listing.GETS_IN_FLIGHT);
-        final Listing listing = listing(client);
+        final Listing listing = listing(client, prefix);
         listing.run((isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN).wants(), item -> {
             count++;
             if (isSummary) {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -162,6 +163,20 @@ final class Listing {
             }
             throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e);
         }
+    }
+
+    /** Returns the prefix that a typed text means. Only one with two readings takes scans. */
+    static byte[] prefixOf(final String text, final QuorateClient client, final ClientOptions options, final Pace pace)
+            throws InterruptedException {
+        return new TypedKey(text).choose(reading -> {
+            final AtomicBoolean isFound = new AtomicBoolean();
+            new Listing(client, options, reading, pace)
+                    .walk(PageTerms.PLAIN | PageTerms.ATOMIC, TokenSpan.ALL, found -> {
+                        isFound.set(true);
+                        return false;
+                    });
+            return isFound.get();
+        });
     }
 
     static boolean hasPrefix(final byte[] key, final byte[] prefix) {

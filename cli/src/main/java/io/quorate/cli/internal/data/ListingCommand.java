@@ -4,7 +4,6 @@ import io.quorate.QuorateClient;
 import io.quorate.cli.support.internal.option.ClientOptions;
 import io.quorate.cli.support.internal.option.TargetOptions;
 import io.quorate.cli.support.internal.program.ExitCode;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -43,15 +42,19 @@ abstract class ListingCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    final byte[] prefix() {
-        return prefix.getBytes(StandardCharsets.UTF_8);
+    final String typedPrefix() {
+        return prefix;
+    }
+
+    final byte[] prefix(final QuorateClient client) throws InterruptedException {
+        return Listing.prefixOf(prefix, client, options, pace);
     }
 
     final QuorateClient connect() {
         return target.connectForMany(options, Listing.GETS_IN_FLIGHT);
     }
 
-    final Listing listing(final QuorateClient client) {
-        return new Listing(client, options, prefix(), pace);
+    final Listing listing(final QuorateClient client, final byte[] bytes) {
+        return new Listing(client, options, bytes, pace);
     }
 }

@@ -10,7 +10,6 @@ import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -81,8 +80,8 @@ public final class PrefixDelete {
 
     /** Counts or deletes the keys, prints the result, and returns the exit code. */
     public int run(final QuorateClient client, final ClientOptions options) throws InterruptedException {
-        final Listing listing =
-                new Listing(client, options, Objects.requireNonNull(prefix).getBytes(StandardCharsets.UTF_8), pace);
+        final Listing listing = new Listing(
+                client, options, Listing.prefixOf(Objects.requireNonNull(prefix), client, options, pace), pace);
         try {
             listing.run((isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN).wants(), item -> take(client, item));
             deletes.finishAll();

@@ -13,7 +13,6 @@ import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.engine.NodeStatus;
 import io.quorate.version.Version;
 import io.quorate.version.internal.HybridLogicalClock;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -109,7 +108,7 @@ public final class ShortenTtlCommand implements Callable<Integer> {
                 pace.say("if you repeat this command, add --written-before=" + limit
                         + ", so that it shortens no key twice");
             }
-            new Listing(client, options, prefix.getBytes(StandardCharsets.UTF_8), pace)
+            new Listing(client, options, Listing.prefixOf(prefix, client, options, pace), pace)
                     .run(Item.Kind.ATOMIC.wants(), item -> take(client.atomic().async(), item, limit));
             writes.finishAll();
         }

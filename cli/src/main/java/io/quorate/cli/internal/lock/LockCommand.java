@@ -4,6 +4,7 @@ import io.quorate.Lease;
 import io.quorate.QuorateClient;
 import io.quorate.call.internal.LeaseAccess;
 import io.quorate.cli.internal.data.SafeText;
+import io.quorate.cli.internal.data.TypedKey;
 import io.quorate.cli.support.internal.option.ClientOptions;
 import io.quorate.cli.support.internal.option.Durations;
 import io.quorate.cli.support.internal.option.TargetOptions;
@@ -161,6 +162,7 @@ public final class LockCommand implements Callable<Integer> {
     }
 
     private Lease acquire(final QuorateClient connected) {
+        new TypedKey(name).requireNotPrinted(connected);
         return connected
                 .atomic()
                 .acquire(name, ttl, wait, atLeast)

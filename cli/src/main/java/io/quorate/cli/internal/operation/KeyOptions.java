@@ -1,8 +1,11 @@
 package io.quorate.cli.internal.operation;
 
+import io.quorate.QuorateClient;
+import io.quorate.cli.internal.data.TypedKey;
 import io.quorate.cli.support.internal.option.ConnectionOptions;
 import io.quorate.cli.support.internal.program.UsageError;
 import java.util.HexFormat;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -27,9 +30,13 @@ final class KeyOptions {
     }
 
     /** {@return the key if it is valid; null if none was given} */
-    byte @Nullable [] keyIfAny(final ConnectionOptions reach, final @Nullable String text) {
+    byte @Nullable [] keyIfAny(
+            final ConnectionOptions reach, final @Nullable String text, final Supplier<QuorateClient> connect) {
         if (hex == null) {
-            return text == null ? null : reach.key(text);
+            return text == null
+                    ? null
+                    : reach.key(new TypedKey(text)
+                            .key(connect, remark -> spec.commandLine().getErr().println("quorate: " + remark)));
         }
         if (text != null) {
             throw new UsageError(spec, "KEY and --key-hex are both given: remove one of them");
@@ -42,8 +49,8 @@ final class KeyOptions {
     }
 
     /** {@return the key if it is valid} */
-    byte[] key(final ConnectionOptions reach, final @Nullable String text) {
-        final byte[] key = keyIfAny(reach, text);
+    byte[] key(final ConnectionOptions reach, final @Nullable String text, final Supplier<QuorateClient> connect) {
+        final byte[] key = keyIfAny(reach, text, connect);
         if (key == null) {
             throw new UsageError(spec, "no key given: pass KEY or --key-hex");
         }

@@ -52,7 +52,7 @@ abstract class OperationCommand implements Callable<Integer> {
     }
 
     final byte[] key(final @Nullable String text) {
-        return keyOptions.key(client.reach(), text);
+        return keyOptions.key(client.reach(), text, this::connect);
     }
 
     final void warn(final String message) {

@@ -102,7 +102,7 @@ public final class RingCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        final byte @Nullable [] bytes = keyOptions.keyIfAny(reach, key);
+        final byte @Nullable [] bytes = keyOptions.keyIfAny(reach, key, () -> target.connect(reach));
         final long startNs = System.nanoTime();
         while (true) {
             final Duration wait = waitHealthy;

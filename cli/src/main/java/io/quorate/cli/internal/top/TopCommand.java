@@ -1,5 +1,6 @@
 package io.quorate.cli.internal.top;
 
+import io.quorate.cli.internal.data.TypedKey;
 import io.quorate.cli.internal.members.MemberFinder;
 import io.quorate.cli.support.internal.option.Durations;
 import io.quorate.cli.support.internal.option.Exclusion;
@@ -14,7 +15,6 @@ import io.quorate.cli.support.internal.program.Terminal;
 import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.ring.NodeDescriptor;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -141,7 +141,11 @@ public final class TopCommand implements Callable<Integer> {
         try {
             final byte[] bytes = keyHex != null
                     ? HexFormat.of().parseHex(keyHex)
-                    : key == null ? null : key.getBytes(StandardCharsets.UTF_8);
+                    : key == null
+                            ? null
+                            : new TypedKey(key)
+                                    .asTyped(remark ->
+                                            spec.commandLine().getErr().println("quorate: " + remark));
             if (bytes != null && bytes.length == 0) {
                 throw new UsageError(spec, "the key is empty: name one, or leave the option out to see all keys");
             }
