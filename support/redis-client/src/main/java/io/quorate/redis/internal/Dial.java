@@ -160,7 +160,8 @@ final class Dial {
         }
         connected = true;
         final Login login = new Login(as, this::accept, this::refuse);
-        made.send(login, login.encode(listener.questions()), clock.getAsLong() + limits.dialNs());
+        made.send(
+                login, login.encode(listener.questions(), listener.clientName()), clock.getAsLong() + limits.dialNs());
     }
 
     private void accept(final RedisInfo info) {

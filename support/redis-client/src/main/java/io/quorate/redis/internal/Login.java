@@ -7,7 +7,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The first commands on a connection, sent together: user and password, database, and questions about the server. */
+/** The first commands on a connection, sent together: user and password, database, the client's name, and questions about the server. */
 final class Login extends RedisCall {
     static final String INFO = "INFO";
     static final String CONFIG = "CONFIG";
@@ -16,6 +16,7 @@ final class Login extends RedisCall {
 
     private static final String AUTH = "AUTH";
     private static final String SELECT = "SELECT";
+    private static final String CLIENT = "CLIENT";
 
     /** Errors that are about the server's state and not about the command. A later dial may get the answer, so they do not pass for a refusal. */
     private static final List<String> UNAVAILABLE =
@@ -38,7 +39,7 @@ final class Login extends RedisCall {
     }
 
     /** Encodes the commands; returns their number. */
-    int encode(final RedisQuestions questions) {
+    int encode(final RedisQuestions questions, final String clientName) {
         final RespWriter writer = newCommand();
         final String password = server.password();
         if (password != null) {
@@ -55,6 +56,11 @@ final class Login extends RedisCall {
         if (server.database() != 0) {
             writer.command(2).text(SELECT).text(Integer.toString(server.database()));
             unanswered.add(SELECT);
+        }
+        if (!clientName.isEmpty()) {
+            // Servers refuse a name with a space, or with anything but printable ASCII.
+            writer.command(3).text(CLIENT).text("SETNAME").text(clientName.replaceAll("[^!-~]", "_"));
+            unanswered.add(CLIENT);
         }
         for (final String question : questions.commands()) {
             switch (question) {

@@ -11,6 +11,11 @@ public interface RedisListener {
         return RedisQuestions.ALL;
     }
 
+    /** {@return the name that the server is to show for the connection, if it allows that; empty for none} */
+    default String clientName() {
+        return "";
+    }
+
     /**
      * Called when the server has accepted user and password and has described itself. Not called if the dial fails.
      *

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class LargeConnection implements RedisListener {
     private final Consumer<RedisListener> dial;
     private final long process;
+    private final String clientName;
     private final AtomicBoolean wanted = new AtomicBoolean();
     private volatile @Nullable RedisConnection connection;
     private @Nullable Runnable afterwards;
@@ -27,9 +28,10 @@ final class LargeConnection implements RedisListener {
      *
      * @param dial connects, and tells the listener
      */
-    LargeConnection(final Consumer<RedisListener> dial, final long process) {
+    LargeConnection(final Consumer<RedisListener> dial, final long process, final String clientName) {
         this.dial = dial;
         this.process = process;
+        this.clientName = clientName;
     }
 
     /** The connection for a large command; null while there is none. */
@@ -56,6 +58,11 @@ final class LargeConnection implements RedisListener {
         } else {
             current.abandon(cause);
         }
+    }
+
+    @Override
+    public String clientName() {
+        return clientName;
     }
 
     @Override

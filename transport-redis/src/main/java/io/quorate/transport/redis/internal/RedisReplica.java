@@ -11,6 +11,7 @@ import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.SafeListener;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.StateTeller;
 import io.quorate.transport.redis.RedisTransportOptions;
 import java.util.Objects;
@@ -40,6 +41,7 @@ public final class RedisReplica implements ReplicaConnection {
     private final RedisRuntime runtime;
     private final NodeDescriptor node;
     private final ReplicaListener listener;
+    private final String clientName;
     private final StateTeller states;
     private final RedisLimits limits;
     private final CallPool calls;
@@ -60,6 +62,7 @@ public final class RedisReplica implements ReplicaConnection {
         this.runtime = runtime;
         this.node = node;
         this.listener = new SafeListener(listener);
+        this.clientName = Introduction.of(listener).name();
         this.states = new StateTeller(node, this.listener);
         this.limits = new RedisLimits(
                 runtime.dialTimeout().ns(),
@@ -217,6 +220,11 @@ public final class RedisReplica implements ReplicaConnection {
         private boolean over;
 
         @Override
+        public String clientName() {
+            return clientName;
+        }
+
+        @Override
         public void onConnected(final RedisConnection connection, final RedisInfo info) {
             final String unfit = ServerChecks.problem(info);
             if (unfit != null && info.problem() == null && info.eviction() != null) {
@@ -252,7 +260,7 @@ public final class RedisReplica implements ReplicaConnection {
                         ServerChecks.warning(marker.requireStore(), info),
                         new Session(
                                 connection,
-                                new LargeConnection(dialBeside(connection), witness.process()),
+                                new LargeConnection(dialBeside(connection), witness.process(), clientName),
                                 runtime.options(),
                                 witness,
                                 keyPrefix,
