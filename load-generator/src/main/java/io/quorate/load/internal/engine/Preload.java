@@ -205,7 +205,8 @@ public final class Preload {
     /** Writes one key after the other. */
     private final class Lane implements Target.Completion {
 
-        private final PlannedOperation operation = workload.newOperation();
+        private final PlannedOperation operation =
+                workload.newOperation(maxLanes, Runtime.getRuntime().maxMemory());
         private final Target.Call call = target.newCall(this);
         private int tries;
         private boolean isOpen;

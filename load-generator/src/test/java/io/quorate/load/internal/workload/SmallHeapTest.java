@@ -15,7 +15,7 @@ class SmallHeapTest {
                 .valueSizes(ValueSizes.parse("lognormal:500,20000", 1 << 20))
                 .build();
         final PlannedOperation ample = workload.newOperation(200, 1L << 30);
-        final PlannedOperation tight = workload.newOperation(200, 200 * 16_000);
+        final PlannedOperation tight = workload.newOperation(200, 200 * 64_000);
         int allocated = 0;
         for (int index = 0; index < 1_000; index++) {
             workload.plan(index, ample);

@@ -21,7 +21,7 @@ final class TraceFit {
     private static final int COPIES = 2;
 
     /** The line, the value, and the buffers of a connection grow to the longest value. */
-    private static final long SHARED_COPIES = 8;
+    static final long SHARED_COPIES = 8;
 
     private TraceFit() {}
 
