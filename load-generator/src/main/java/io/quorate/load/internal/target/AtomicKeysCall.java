@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** One operation after the other on atomic keys: counters, locks, limits, documents, and values that expire. */
 class AtomicKeysCall implements Target.Call {
 
+    /** The most that a client takes. A trace may have more. */
+    private static final long LONGEST_TTL_MS = Duration.ofDays(36_500).toMillis();
+
     private final AsyncAtomicKeys keys;
     private final Target.Completion completion;
 
@@ -72,7 +75,9 @@ class AtomicKeysCall implements Target.Call {
 
     @Override
     public final void putExpiring(final byte[] key, final byte[] value, final int valueLength, final long ttlMs) {
-        endWith(keys.set(key, Arrays.copyOf(value, valueLength), Duration.ofMillis(ttlMs)), version -> {});
+        endWith(
+                keys.set(key, Arrays.copyOf(value, valueLength), Duration.ofMillis(Math.min(ttlMs, LONGEST_TTL_MS))),
+                version -> {});
     }
 
     @Override

@@ -139,6 +139,7 @@ public final class QuorateTarget implements Target, ReplicaView {
         try {
             client = cluster.connect(listener);
             allClients.add(client);
+            hasAtomicValues &= nodes().stream().noneMatch(NodeStatus::olderServer);
         } catch (final QuorateException e) {
             throw new TargetException(String.valueOf(e.getMessage()), e);
         }
@@ -191,7 +192,7 @@ public final class QuorateTarget implements Target, ReplicaView {
         return true;
     }
 
-    /** Keeps all values in atomic keys, since only those can expire or be documents. Call it before {@link #connect}. */
+    /** Keeps all values in atomic keys, since only those can expire or be documents. Older servers have none. Call it before {@link #connect}. */
     public void useAtomicValues() {
         hasAtomicValues = true;
     }

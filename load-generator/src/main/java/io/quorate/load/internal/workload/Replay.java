@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
  * @param speed how many times as fast as it was recorded; {@link #BY_SCHEDULE} to ignore its times
  * @param otherSizes the lengths of values of which the trace tells none
  * @param isPreloaded whether the keys get a first value that are read before they are written
+ * @param needsPlainKeys whether options ask for Quorate's plain keys, which cannot have the trace's TTLs
  */
-public record Replay(Trace trace, double speed, ValueSizes otherSizes, boolean isPreloaded) {
+public record Replay(Trace trace, double speed, ValueSizes otherSizes, boolean isPreloaded, boolean needsPlainKeys) {
 
     /** The speed of a replay whose operations are due, in order, when a schedule says so. */
     public static final double BY_SCHEDULE = 0;
@@ -27,6 +28,11 @@ public record Replay(Trace trace, double speed, ValueSizes otherSizes, boolean i
     public static final String PREFIX = "quorate-replay:";
 
     private static final long SHORTEST_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** A replay on whichever keys suit the trace. */
+    public Replay(final Trace trace, final double speed, final ValueSizes otherSizes, final boolean isPreloaded) {
+        this(trace, speed, otherSizes, isPreloaded, false);
+    }
 
     /** {@return whether operations are due at their recorded times} */
     public boolean isTimed() {

@@ -202,7 +202,8 @@ public final class Workload {
     /** {@return one of so many operations in flight} If the heap is too small for each to keep an array for the longest value, long values are allocated. */
     public PlannedOperation newOperation(final int inFlight, final long heapBytes) {
         final long share = heapBytes / inFlight;
-        final int kept = valueSizes.max() <= share - share / 4 ? valueSizes.max() : (int) (share / 4);
+        // The collector may take twice the size for a large array, and the client needs space for its copies.
+        final int kept = valueSizes.max() <= share / 4 ? valueSizes.max() : (int) (share / 16);
         return replay == null ? new PlannedOperation(keySize, kept) : newOutline();
     }
 
@@ -498,7 +499,9 @@ public final class Workload {
 
     /** {@return whether Quorate keeps its values in atomic keys} Only those can expire, or be updated atomically. */
     public boolean hasAtomicValues() {
-        return ttlMs > 0 || mix.hasDocuments();
+        return ttlMs > 0
+                || mix.hasDocuments()
+                || (replay != null && replay.trace().expiringPuts() > 0 && !replay.needsPlainKeys());
     }
 
     /** {@return whether some values of the load expire} */

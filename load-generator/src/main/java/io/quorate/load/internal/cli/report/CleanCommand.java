@@ -1,6 +1,7 @@
 package io.quorate.load.internal.cli.report;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.FileErrors;
@@ -216,7 +217,8 @@ public final class CleanCommand implements Callable<Integer> {
                     "the trace " + trace.file()
                             + " has other operations than the run had: to look for its keys anyway, name the servers by --target");
         }
-        trace.moveUnder(Members.text(told.isEmpty() ? Members.object(saved.json(), "target") : told, "keyPrefix"));
+        final JsonObject place = told.isEmpty() ? Members.object(saved.json(), "target") : told;
+        trace.moveUnder(Members.text(place, "keyPrefix"));
         final IntPredicate runs = ownRuns(saved);
         final Replay replay = new Replay(
                 trace, Replay.BY_SCHEDULE, ValueSizes.fixed(0), !Boolean.parseBoolean(saved.option("no-preload")));
@@ -225,7 +227,8 @@ public final class CleanCommand implements Callable<Integer> {
                 .mix(Mix.parse("delete=1"))
                 .keyCount(1)
                 .valueSizes(ValueSizes.fixed(0))
-                .ttlMs(saved.ttlMs())
+                // On Quorate, any TTL selects the atomic keys.
+                .ttlMs(new JsonPrimitive(true).equals(place.get("ttlsReplayed")) ? 1 : saved.ttlMs())
                 .build();
         try (Target target = servers.open(saved, deletes);
                 ServerWatch watch = servers.watch(

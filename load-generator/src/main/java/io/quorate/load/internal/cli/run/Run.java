@@ -443,8 +443,7 @@ final class Run {
         remarks.addAll(found.remarks());
         final Replay replay = plan.workload().replay();
         if (replay != null) {
-            final TraceReport traced =
-                    new TraceReport(replay.trace(), session.target().hasTtls(), checks.followsValues());
+            final TraceReport traced = new TraceReport(replay, session.target().hasTtls(), checks.followsValues());
             report.section(TraceReport.MEMBER, traced.members());
             remarks.addAll(RemarkKind.TRACE.ofEach(traced.lines()));
         } else if (checks.followsValues()) {

@@ -150,6 +150,7 @@ public final class LoadSession implements AutoCloseable {
         final Replay replay = workload.replay();
         if (replay != null) {
             members.put("keyPrefix", replay.trace().keyPrefix());
+            members.put("ttlsReplayed", replay.trace().expiringPuts() > 0 && target.hasTtls());
         }
         return members;
     }

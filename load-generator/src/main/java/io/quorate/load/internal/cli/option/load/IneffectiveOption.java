@@ -27,10 +27,19 @@ public final class IneffectiveOption {
         if (isTyped(spec, name)) {
             throw new UsageError(spec, "--" + name + " " + problem + ": " + advice);
         }
-        final String where = UrlSettings.of(spec).written().contains(name) ? "--target" : whereChosen(spec, name);
+        final String where = whereWritten(spec, name);
         if (where != null) {
             spec.commandLine().getErr().println("quorate: " + where + ": " + name + " " + problem + ", and is skipped");
         }
+    }
+
+    /** Whether somebody has chosen the option's value, anywhere. */
+    static boolean isChosen(final CommandSpec spec, final String name) {
+        return isTyped(spec, name) || whereWritten(spec, name) != null;
+    }
+
+    private static @Nullable String whereWritten(final CommandSpec spec, final String name) {
+        return UrlSettings.of(spec).written().contains(name) ? "--target" : whereChosen(spec, name);
     }
 
     static boolean isTyped(final CommandSpec spec, final String name) {

@@ -116,6 +116,12 @@ public final class LoadTestOptions {
         return checked(workload.replay(TargetRules.limits(client, target()).maxValueBytes(), replay));
     }
 
+    /** Whether an option is in force that applies only to Quorate's plain keys. */
+    boolean needsPlainKeys() {
+        return target().isQuorate()
+                && !WorkloadRules.optionsOfPlainKeys(spec, client).isEmpty();
+    }
+
     private Workload checked(final Workload planned) {
         WorkloadRules.check(spec, planned, client, target());
         return planned;

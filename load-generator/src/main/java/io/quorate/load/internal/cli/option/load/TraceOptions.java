@@ -145,7 +145,8 @@ public final class TraceOptions {
                 trace,
                 isTimed() ? speed() : Replay.BY_SCHEDULE,
                 sizes,
-                options.workload().isPreloaded()));
+                options.workload().isPreloaded(),
+                options.needsPlainKeys()));
     }
 
     /** {@return the options that a replay decides, by name; null for those without effect} */

@@ -5,9 +5,11 @@ import io.quorate.load.internal.workload.Mix;
 import io.quorate.load.internal.workload.OperationType;
 import io.quorate.load.internal.workload.Replay;
 import io.quorate.load.internal.workload.Workload;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Which options a workload leaves without effect. */
@@ -38,23 +40,29 @@ final class WorkloadRules {
         }
 
         if (target.isQuorate() && (workload.hasAtomicValues() || !mix.hasPlainKeys())) {
-            checkForAtomicKeys(spec, client);
+            optionsOfPlainKeys(spec, client)
+                    .forEach(name -> IneffectiveOption.reject(
+                            spec,
+                            name,
+                            "has no effect on this load, whose keys are all atomic and always need a majority"));
         }
     }
 
-    /** What says no more than that a majority is asked is true of atomic keys too. */
-    private static void checkForAtomicKeys(final CommandSpec spec, final ClientOptions client) {
-        final String problem = "has no effect on this load, whose keys are all atomic and always need a majority";
+    /** The options in force that apply only to plain keys. What says no more than that a majority is asked is true of atomic keys too. */
+    static List<String> optionsOfPlainKeys(final CommandSpec spec, final ClientOptions client) {
+        final List<String> names = new ArrayList<>();
         if (client.reach().isEventual()) {
-            IneffectiveOption.reject(spec, "consistency", problem);
+            names.add("consistency");
         }
         if (client.readQuorum() != client.reach().majority()) {
-            IneffectiveOption.reject(spec, "read-quorum", problem);
+            names.add("read-quorum");
         }
         if (client.writeQuorum() != client.reach().majority()) {
-            IneffectiveOption.reject(spec, "write-quorum", problem);
+            names.add("write-quorum");
         }
-        IneffectiveOption.reject(spec, "write-order", problem);
-        IneffectiveOption.reject(spec, "read-fan-out", problem);
+        Stream.of("write-order", "read-fan-out")
+                .filter(name -> IneffectiveOption.isChosen(spec, name))
+                .forEach(names::add);
+        return names;
     }
 }
