@@ -24,13 +24,18 @@ class SmallHeapRunTest {
 
     @Test
     void shouldRunWhenOnlyRareValuesAreLarge() throws Exception {
-        assertRuns(run("--value-size=lognormal:3300,20000"));
+        assertRuns(run("--target=noop --value-size=lognormal:3300,20000"));
     }
 
     @Test
     void shouldRefuseUntilTheAdviceIsTakenWhenAllValuesAreLarge() throws Exception {
-        run("--value-size=1MiB").expect(ExitCode.USAGE, "lower the size or --max-in-flight");
-        assertRuns(run("--value-size=1MiB --max-in-flight=32"));
+        run("--target=noop --value-size=1MiB").expect(ExitCode.USAGE, "lower the size or --max-in-flight");
+        assertRuns(run("--target=noop --value-size=1MiB --max-in-flight=32"));
+    }
+
+    @Test
+    void shouldRefuseWhenOnlyTheCopiesOfTheClientDoNotFit() throws Exception {
+        run("--target=inprocess --value-size=1MiB --max-in-flight=32").expect(ExitCode.USAGE, "needs 465 MiB");
     }
 
     private static void assertRuns(final Cli.Result result) {
@@ -42,8 +47,7 @@ class SmallHeapRunTest {
         final List<String> command = Jvm.command(
                 List.of(Jvm.SHORT_LIVED, "-XX:+UseG1GC", "-Xmx320m"),
                 Quorate.class,
-                ("run --target=noop --binary --mix=put=1 --keys=20 --rate=20 --warmup=0s --duration=1s " + options)
-                        .split(" ", -1));
+                ("run --binary --mix=put=1 --keys=20 --rate=20 --warmup=0s --duration=1s " + options).split(" ", -1));
         try (Program program = Program.start(temp, "run", command, Map.of())) {
             return program.end();
         }

@@ -14,7 +14,6 @@ import io.quorate.load.internal.counter.Counters;
 import io.quorate.load.internal.counter.ExpiringCheck;
 import io.quorate.load.internal.target.NoOpTarget;
 import io.quorate.load.internal.target.QuorateTarget;
-import io.quorate.load.internal.workload.Footprint;
 import io.quorate.load.internal.workload.OperationType;
 import io.quorate.load.internal.workload.Replay;
 import io.quorate.load.internal.workload.Workload;
@@ -118,27 +117,20 @@ public final class TargetOpener {
         };
     }
 
-    /** Every operation in flight has its value, and a client copies what it sends. An update also keeps the old and the new value. */
     private void requireHeap(final TargetName name, final Workload workload) {
-        if (workload.replay() != null) {
-            // TraceFit checks the heap for a replay.
-            return;
-        }
-        final boolean hasClient = name.kind() != TargetName.Kind.NO_OP && name.kind() != TargetName.Kind.SIMULATED;
-        final long copies = 1 + (hasClient ? 1 : 0) + (workload.mix().includes(OperationType.UPDATE) ? 2 : 0);
-        final long liveBytes = (long) (maxInFlight * copies * Footprint.meanValueBytes(workload))
-                + TraceFit.SHARED_COPIES * workload.valueSizes().max();
-        // The collector may take twice the size for a large array.
-        final long neededBytes = 2 * liveBytes;
+        final long neededBytes = ValueHeap.neededBytes(name, workload, maxInFlight);
         final long heapBytes = Runtime.getRuntime().maxMemory();
         if (neededBytes > heapBytes) {
+            final Replay replay = workload.replay();
             throw new UsageError(
                     spec,
                     String.format(
                             Locale.ROOT,
-                            "--value-size=%s with %,d operations in flight needs %,d MiB, and the Java heap has %,d:"
+                            "%s with %,d operations in flight needs %,d MiB, and the Java heap has %,d:"
                                     + " lower the size or --max-in-flight, or raise -Xmx in QUORATE_JAVA_OPTS",
-                            workload.valueSizes(),
+                            replay == null
+                                    ? "--value-size=" + workload.valueSizes()
+                                    : "--trace=" + replay.trace().file(),
                             maxInFlight,
                             (neededBytes >> 20) + 1,
                             heapBytes >> 20));

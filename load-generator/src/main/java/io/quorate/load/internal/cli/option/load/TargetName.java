@@ -130,8 +130,8 @@ public final class TargetName {
         return kind;
     }
 
-    /** Whether Quorate's client talks to it. */
-    boolean isQuorate() {
+    /** {@return whether a Quorate client sends the load} */
+    public boolean isQuorate() {
         return kind == Kind.SERVERS || kind == Kind.LOCAL || kind == Kind.IN_PROCESS;
     }
 
