@@ -365,8 +365,8 @@ class LauncherTest {
     /** The JVM has a log, and an older stream beside it. */
     @ParameterizedTest
     @CsvSource({
-        "QUORATE_JAVA_OPTS, -XX:+UseSerialGC -Xmx64m -XX:NewSize=32m -XX:MaxNewSize=16m, [warning]",
-        "JAVA_TOOL_OPTIONS, -XX:+UseSerialGC -Xmx64m -Xmn128m, ''",
+        "QUORATE_JAVA_OPTS, -XX:+UseSerialGC -Xmx64m -Xmn128m, [warning]",
+        "JAVA_TOOL_OPTIONS, -XX:+UseSerialGC -Xmx64m -Xmn128m, [warning]",
         "QUORATE_JAVA_OPTS, -XX:+PrintCommandLineFlags, -XX:MaxHeapSize"
     })
     void shouldPrintOnlyTheResultWhenTheJvmHasSomethingToSay(
