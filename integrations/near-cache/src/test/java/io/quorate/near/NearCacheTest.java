@@ -174,6 +174,8 @@ class NearCacheTest {
     void shouldKeepOrderAndConcurrencyWhenABatchHasManyKeys(final boolean isAsync) {
         final List<String> keys = keys(5_000);
         keys.forEach(key -> writer.put(key, key));
+        // A client that does not know the size of its values begins with one key.
+        client.getAll(keys.subList(0, 2));
         final NearCache cache = near(client).build();
         pause();
         final CompletableFuture<Map<String, KeyResult<GetResult>>> batch =

@@ -1,5 +1,6 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.scan.internal.ScanCursor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -246,6 +247,7 @@ final class ScanScriptsTest {
                             .scan("own/", ScanOptions.DEFAULT.after(start))
                             .join()
                             .cursor())
+                    .map(cursor -> new TokenSpan(ScanCursor.parse(cursor).token(), -1).cursor())
                     .collect(Collectors.toSet());
 
             assertEquals(1, cursors.size(), cursors::toString);
