@@ -120,7 +120,7 @@ public final class PacketReader {
         }
     }
 
-    int intAt(final int field) {
+    public int intAt(final int field) {
         return buffer.getInt(checked(field, Integer.BYTES));
     }
 
