@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind of operation
  * @param operation its own name, such as {@code increment} or {@code getAll}
- * @param key its key as text, escaped and truncated; for a batch, its slowest key, or null if none was slow
+ * @param key its key as text, escaped and truncated; for a batch, its slowest key, or null if none was slow; for a page of a scan, its prefix
  * @param showsKey whether its text, and so logs, spans and recordings, may show the key
  * @param keyCount the keys of a batch; otherwise 1
  * @param latencyNs the time that the call took

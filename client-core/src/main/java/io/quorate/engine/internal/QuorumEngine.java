@@ -252,7 +252,7 @@ public final class QuorumEngine implements Engine {
         gate.explainBy(overload);
         this.copyReads = new CopyReads(env, start, atomic);
         this.watches = new KeyWatches(env, feeds, copyReads);
-        this.scans = new Scans(env, topology, transport, listener);
+        this.scans = new Scans(env, topology, transport, listener, slow);
 
         // Nodes and their ring.
         this.rings = newRings(config);

@@ -30,9 +30,9 @@ final class PageMerge {
      * The keys up to a token.
      *
      * @param open the keys that gets must decide
-     * @param passedOver about how many have no value, or were not wanted
+     * @param deadCount how many have no value
      */
-    record Portion(List<FoundKey> found, List<KeyGets.Open> open, int passedOver, long lastToken) {}
+    record Portion(List<FoundKey> found, List<KeyGets.Open> open, int deadCount, long lastToken) {}
 
     private final RingSnapshot ring;
     private final ScanQuorums quorums;
@@ -44,7 +44,8 @@ final class PageMerge {
 
     private final boolean[] isAtKey;
     private long latestWallMs;
-    private int passedOver;
+    private double storedKeys;
+    private int pageCount;
     private long longestPageBytes;
 
     PageMerge(
@@ -66,7 +67,8 @@ final class PageMerge {
                 cursors[member] = cursor.next() ? cursor : null;
                 latestWallMs = Math.max(latestWallMs, page.wallMs());
                 longestPageBytes = Math.max(longestPageBytes, page.records().length);
-                passedOver = page.reach() == reach ? page.passedOver() : passedOver;
+                storedKeys += page.storedKeys();
+                pageCount++;
             }
         }
     }
@@ -74,6 +76,12 @@ final class PageMerge {
     /** About what all members have sent, or are still sending. */
     long bytes() {
         return cursors.length * (longestPageBytes + BulkBudget.KEY_OVERHEAD_BYTES);
+    }
+
+    /** About how many keys the cluster has, by the members that have answered. */
+    double clusterKeys() {
+        final int copies = Math.min(cursors.length, ring.config().replicationFactor());
+        return storedKeys / pageCount * cursors.length / copies;
     }
 
     /** The last token of its last portion. */
@@ -119,7 +127,7 @@ final class PageMerge {
             }
             advance();
         }
-        return new Portion(found, open, Math.max(deadCount, passedOver - found.size() - open.size()), reach);
+        return new Portion(found, open, deadCount, reach);
     }
 
     /** Also notes which members are at that key. */

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ final class PageRound {
     private final @Nullable PageAnswer[] answers;
     private final CompletableFuture<PageMerge> result = new CompletableFuture<>();
     private int openCount;
+    private int lastToAnswer;
     private boolean isDecided;
 
     PageRound(final Topology topology, final Replication replication, final ScanQuery query, final TokenSpan span) {
@@ -79,6 +81,7 @@ final class PageRound {
                 answer instanceof PageAnswer.Page page && Long.compareUnsigned(page.reach(), span.first()) < 0;
         answers[node] = isBehind ? PageAnswer.Failed.unavailable("its page is malformed") : answer;
         openCount--;
+        lastToAnswer = node;
         long reach = span.last();
         for (final PageAnswer each : answers) {
             if (each instanceof PageAnswer.Page page && Long.compareUnsigned(page.reach(), reach) < 0) {
@@ -96,6 +99,16 @@ final class PageRound {
             throw failure();
         }
         return null;
+    }
+
+    /** After its end: whom it has waited for, as words of a slow call. */
+    synchronized String awaited() {
+        final String silent = IntStream.range(0, answers.length)
+                .filter(member -> answers[member] == null)
+                .mapToObj(member -> topology.node(member).name())
+                .collect(Collectors.joining(", "));
+        return "for " + topology.node(lastToAnswer).name() + " in its page"
+                + (silent.isEmpty() ? "" : " (no answer yet from " + silent + ")");
     }
 
     /** Whether the first token can have its quorum, if these failures stay. */

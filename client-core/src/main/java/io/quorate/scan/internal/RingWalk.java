@@ -34,11 +34,13 @@ public final class RingWalk implements Walk {
     private final Retries retries;
     private final KeyGets gets;
     private final BulkCalls bulk;
+    private final OtherKeys others = new OtherKeys();
 
     // Each step completes before the next begins, which publishes these.
     private TokenSpan left;
     private @Nullable PageMerge merge;
     private @Nullable Topology walked;
+    private SlowPage times;
 
     public RingWalk(final Calls calls, final PageSource source, final ScanQuery query, final TokenSpan span) {
         this.calls = calls;
@@ -49,6 +51,7 @@ public final class RingWalk implements Walk {
         this.gets = new KeyGets(calls, query);
         this.bulk = new BulkCalls(calls, query.timeoutNs());
         this.left = span;
+        this.times = new SlowPage(calls, query);
     }
 
     @Override
@@ -57,12 +60,17 @@ public final class RingWalk implements Walk {
         // A step that fails has used up a part of the merge, so the next try reads the pages again.
         merge = null;
         final CompletableFuture<PageMerge> pages =
-                begun != null ? CompletableFuture.completedFuture(begun) : readPagesInTurn(usualPageBytes());
+                begun != null ? CompletableFuture.completedFuture(begun) : readNextPages();
         return pages.thenCompose(read -> {
             final PageMerge.Portion portion =
                     read.next(gets.maxAtOnce(), calls.env().wallMs());
             return gets.getAll(portion.open()).thenApply(got -> finish(read, portion, got));
         });
+    }
+
+    private CompletableFuture<PageMerge> readNextPages() {
+        times = new SlowPage(calls, query);
+        return times.endWith(readPagesInTurn(usualPageBytes()));
     }
 
     private int memberCount() {
@@ -113,12 +121,16 @@ public final class RingWalk implements Walk {
                     ErrorDetails.PERMANENT);
         }
         walked = topology;
-        return new PageRound(topology, calls.engine().replication(), query, left).start(source, pageBytes, timeoutNs);
+        return times.begin(new PageRound(topology, calls.engine().replication(), query, left))
+                .start(source, pageBytes, timeoutNs);
     }
 
     private Step finish(final PageMerge read, final PageMerge.Portion portion, final List<FoundKey> got) {
         portion.found().addAll(got);
-        final int passedOver = portion.passedOver() + portion.open().size() - got.size();
+        final int passedOver = others.passedOver(
+                read.clusterKeys() * PageTerms.shareOfRing(left.first(), portion.lastToken()),
+                portion.found().size(),
+                portion.deadCount() + portion.open().size() - got.size());
         if (portion.lastToken() == left.last()) {
             return new Step(portion.found(), passedOver, true, null);
         }

@@ -76,7 +76,7 @@ final class ScanPages {
             request.bytes().get(request.keyOffset(), prefix);
             final PageWriter page = read(prefix, terms);
             final ByteBuffer records = page.records();
-            reply.setHeld(ReplicaReply.VALUE, page.reach(), 0);
+            reply.setHeld(ReplicaReply.VALUE, page.reach(), keyCount());
             reply.setValue(records, 0, records.limit());
         } catch (final IllegalArgumentException e) {
             reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_INVALID, e.getMessage());
@@ -94,6 +94,11 @@ final class ScanPages {
         if (ring.served().admits(request, reply, false)) {
             reply.complete();
         }
+    }
+
+    /** Of the whole store. With the count of a page, a client could move its range until it finds the hash of a key that it has no right to. */
+    private long keyCount() {
+        return Math.max(0, engine.entryCount() - Math.max(0, engine.tombstoneCount()));
     }
 
     private PageWriter read(final byte[] prefix, final PageTerms terms) {

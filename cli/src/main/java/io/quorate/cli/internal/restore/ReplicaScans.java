@@ -113,7 +113,7 @@ public final class ReplicaScans implements PageSource, AutoCloseable {
         private final Semaphore places = new Semaphore(2);
         private final MemberAnswer answer;
         private final VoteWatch vote;
-        private int passedOver;
+        private int keyCount;
 
         Member(final String name, final MemberAnswer answer) {
             this.answer = answer;
@@ -134,7 +134,7 @@ public final class ReplicaScans implements PageSource, AutoCloseable {
         synchronized PageAnswer read(final long epoch, final Node node, final PageWriter page, final PageTerms terms)
                 throws IOException {
             final RestoreCalls calls = answer.orElseThrow().calls();
-            passedOver = 0;
+            keyCount = 0;
             for (byte[] start = RingPlace.of(terms.firstToken()); start != null; ) {
                 final RestoreCalls.Page read = calls.scan(start, 0);
                 // The node makes none of a get's checks for this call.
@@ -159,7 +159,8 @@ public final class ReplicaScans implements PageSource, AutoCloseable {
             final ByteBuffer packed = page.records();
             final byte[] records = new byte[packed.remaining()];
             packed.get(records);
-            return new PageAnswer.Page(records, page.reach(), 0, passedOver);
+            final double share = PageTerms.shareOfRing(terms.firstToken(), page.reach());
+            return new PageAnswer.Page(records, page.reach(), 0, (long) (keyCount / share));
         }
 
         /** A new member has no vote until it has its keys, whatever its standing is. */
@@ -173,7 +174,6 @@ public final class ReplicaScans implements PageSource, AutoCloseable {
             final ReplyFields record = new ReplyFields();
             for (final PeerEntry entry : read.records()) {
                 final long token = hash.hash(entry.key(), 0, entry.key().length);
-                passedOver += page.wants(entry.key()) || AtomicNames.isPromise(entry.key()) ? 0 : 1;
                 record.setHeld(
                         entry.tombstone() ? ReplicaReply.TOMBSTONE : ReplicaReply.VALUE,
                         entry.timestamp(),
@@ -182,6 +182,7 @@ public final class ReplicaScans implements PageSource, AutoCloseable {
                 if (Long.compareUnsigned(token, terms.lastToken()) > 0 || !page.add(token, entry.key(), record)) {
                     return null;
                 }
+                keyCount += entry.tombstone() || AtomicNames.isPromise(entry.key()) ? 0 : 1;
             }
             final byte[] next = read.next();
             if (next == null || Long.compareUnsigned(RingPlace.tokenOf(next), terms.lastToken()) > 0) {

@@ -65,6 +65,15 @@ public final class SlowCalls {
         return isSlow;
     }
 
+    /** The same for a call that has no span and no event in a recording. */
+    public boolean isReported(final long latencyNs) {
+        return latencyNs >= thresholdNs && wants(latencyNs, null, false);
+    }
+
+    public void tellListener(final SlowCall account) {
+        listener.onSlowCall(account);
+    }
+
     /** Makes the account of a call, or of one key of a batch. The batch learns of it. */
     public SlowCall accountOf(
             final OperationKind kind,
@@ -113,7 +122,7 @@ public final class SlowCalls {
     /** Returns what tells the listener and the log of a batch that has ended; null if it was not slow, or nobody asks. */
     public @Nullable Runnable reportOf(
             final OperationKind kind, final SlowBatch batch, final long latencyNs, final boolean hasFailed) {
-        if (latencyNs < thresholdNs || !wants(latencyNs, null, false)) {
+        if (!isReported(latencyNs)) {
             return null;
         }
         return () -> {

@@ -10,10 +10,10 @@ public sealed interface PageAnswer {
      *
      * @param reach the last token that it covers
      * @param wallMs the replica's clock, or 0
-     * @param passedOver about how many records the replica has read and left out
+     * @param storedKeys about how many keys with a value the replica has on the whole ring; 0 if it does not tell
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Page(byte[] records, long reach, long wallMs, int passedOver) implements PageAnswer {}
+    record Page(byte[] records, long reach, long wallMs, long storedKeys) implements PageAnswer {}
 
     /** No page, with the fate and the code of {@link ReplicaListener}. */
     record Failed(int fate, int code, @Nullable String detail) implements PageAnswer {

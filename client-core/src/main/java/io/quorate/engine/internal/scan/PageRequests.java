@@ -167,14 +167,7 @@ public final class PageRequests implements PageSource, FeedReceiver {
         if (records.length > 0) {
             reply.bytes().get(reply.valueOffset(), records);
         }
-        // A node does not tell how many keys it has filtered out. But a page that ends early has met the limit of that.
-        final boolean filters = request.keyLength > 0
-                || !request.terms.wants(PageTerms.PLAIN)
-                || !request.terms.wants(PageTerms.ATOMIC);
-        final boolean hasEndedEarly =
-                reply.timestamp() != request.terms.lastToken() && records.length < request.terms.maxBytes() / 2;
-        request.onAnswer.accept(new PageAnswer.Page(
-                records, reply.timestamp(), reply.nodeWallMs(), filters && hasEndedEarly ? PageTerms.MAX_VISITS : 0));
+        request.onAnswer.accept(new PageAnswer.Page(records, reply.timestamp(), reply.nodeWallMs(), reply.writerId()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.engine.internal.scan;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.observe.SlowCalls;
 import io.quorate.time.Env;
 import io.quorate.transport.Transport;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public final class Scans {
     private final Env env;
     private final CurrentTopology topology;
     private final PageRequests pages;
+    private final SlowCalls slowCalls;
     private final @Nullable NameLister names;
     private final @Nullable OwnCluster ownCluster;
     private final List<Task> tasks = new ArrayList<>();
@@ -32,7 +34,12 @@ public final class Scans {
     private volatile boolean isClosed;
 
     public Scans(
-            final Env env, final CurrentTopology topology, final Transport transport, final GuardedListener listener) {
+            final Env env,
+            final CurrentTopology topology,
+            final Transport transport,
+            final GuardedListener listener,
+            final SlowCalls slowCalls) {
+        this.slowCalls = slowCalls;
         this.env = env;
         this.topology = topology;
         this.pages = new PageRequests(env, transport, listener);
@@ -56,6 +63,10 @@ public final class Scans {
 
     public @Nullable OwnCluster ownCluster() {
         return ownCluster;
+    }
+
+    public SlowCalls slowCalls() {
+        return slowCalls;
     }
 
     public boolean isClosed() {

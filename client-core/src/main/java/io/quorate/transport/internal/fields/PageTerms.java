@@ -64,6 +64,11 @@ public record PageTerms(long firstToken, long lastToken, int wants, int maxBytes
                 .clear();
     }
 
+    /** The part of all tokens, up to 1, that a range has. Both ends are unsigned and included. */
+    public static double shareOfRing(final long firstToken, final long lastToken) {
+        return Math.scalb(((lastToken - firstToken) >>> 1) + 1.0, 1 - Long.SIZE);
+    }
+
     public boolean wants(final int what) {
         return (wants & what) != 0;
     }

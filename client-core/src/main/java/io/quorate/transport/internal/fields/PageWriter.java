@@ -123,7 +123,7 @@ public final class PageWriter {
         return true;
     }
 
-    public boolean wants(final byte[] name) {
+    private boolean wants(final byte[] name) {
         return PageTerms.isWanted(name, prefix, terms.wants());
     }
 
