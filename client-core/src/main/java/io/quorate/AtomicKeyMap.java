@@ -98,6 +98,11 @@ record AtomicKeyMap<V>(AtomicKeys view, MapFormat<V> format) implements AtomicMa
     }
 
     @Override
+    public ScanPage<MapEntry<V>> scanPage(final ScanOptions options) {
+        return view.scans().awaitPage(format.prefix(), options, format::entryOf);
+    }
+
+    @Override
     public MapResult<V> putIfAbsentEntry(final String key, final V value) {
         return format.resultOf(
                 key,

@@ -6,6 +6,7 @@ import io.quorate.call.internal.Values;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.scan.internal.PrefixDeletion;
 import io.quorate.version.Version;
 import java.time.Duration;
 import java.time.Instant;
@@ -206,6 +207,58 @@ public final class AtomicKeys {
      */
     public Stream<KeyEntry> scan(final byte[] prefix, final ScanOptions options) {
         return scans().stream(prefix, options, ScanCalls::entryOf);
+    }
+
+    /**
+     * Reads one page of {@link #scan(String)}. On Redis, that page has all entries.
+     *
+     * @param prefix text that the keys begin with; empty for all
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the page, with the cursor of the next
+     * @throws IllegalArgumentException if the cursor belongs to another scan
+     * @since 0.11.0
+     */
+    public ScanPage<KeyEntry> scanPage(final String prefix, final ScanOptions options) {
+        return scanPage(Values.encode("prefix", prefix), options);
+    }
+
+    /**
+     * Like {@link #scanPage(String, ScanOptions)}, for a prefix of bytes.
+     *
+     * @param prefix bytes that the keys begin with
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the page, with the cursor of the next
+     * @since 0.11.0
+     */
+    public ScanPage<KeyEntry> scanPage(final byte[] prefix, final ScanOptions options) {
+        return scans().awaitPage(prefix, options, ScanCalls::entryOf);
+    }
+
+    /**
+     * Deletes atomic keys, as {@link QuorateClient#deletePrefix(String)} does plain ones. Leases stay, and so does a key that changes after the scan
+     * has found it.
+     *
+     * @param prefix text that the keys begin with; it is no pattern
+     * @return how many keys it has deleted, and how many have changed meanwhile
+     * @throws io.quorate.error.ValidationException if the prefix is empty
+     * @throws io.quorate.error.IncompleteDeleteException if it fails after its first delete has begun, or a wrong clock has kept a key
+     * @since 0.11.0
+     */
+    public PrefixDeleteResult deletePrefix(final String prefix) {
+        return deletePrefix(Values.encode("prefix", prefix));
+    }
+
+    /**
+     * Like {@link #deletePrefix(String)}, for a prefix of bytes.
+     *
+     * @param prefix bytes that the keys begin with
+     * @return how many keys it has deleted, and how many have changed meanwhile
+     * @since 0.11.0
+     */
+    public PrefixDeleteResult deletePrefix(final byte[] prefix) {
+        return PrefixDeletion.ofAtomicKeys(
+                        calls.calls(), with(calls.options()).async(), calls.timeoutNs(), prefix, () -> {})
+                .deleteAll(() -> scans().stream(prefix, ScanOptions.DEFAULT.keysOnly(), found -> found));
     }
 
     ScanCalls scans() {

@@ -64,4 +64,9 @@ record PlainKeyMap<V>(QuorateClient client, MapFormat<V> format) implements Quor
     public Stream<MapEntry<V>> entries(final ScanOptions options) {
         return client.scans().stream(format.prefix(), options, format::entryOf);
     }
+
+    @Override
+    public ScanPage<MapEntry<V>> scanPage(final ScanOptions options) {
+        return client.scans().awaitPage(format.prefix(), options, format::entryOf);
+    }
 }

@@ -17,6 +17,7 @@ import io.quorate.metrics.MetricsView;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.WriteOrder;
 import io.quorate.quorum.internal.atomic.Ttl;
+import io.quorate.scan.internal.PrefixDeletion;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.validation.internal.OptionChecks;
 import io.quorate.version.Version;
@@ -702,6 +703,57 @@ public final class QuorateClient implements AutoCloseable {
      */
     public Stream<KeyEntry> scan(final byte[] prefix, final ScanOptions options) {
         return scans().stream(prefix, options, ScanCalls::entryOf);
+    }
+
+    /**
+     * Reads one page of {@link #scan(String)}. On Redis, that page has all entries.
+     *
+     * @param prefix text that the keys begin with; empty for all
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the page, with the cursor of the next
+     * @throws IllegalArgumentException if the cursor belongs to another scan
+     * @since 0.11.0
+     */
+    public ScanPage<KeyEntry> scanPage(final String prefix, final ScanOptions options) {
+        return scanPage(Values.encode("prefix", prefix), options);
+    }
+
+    /**
+     * Like {@link #scanPage(String, ScanOptions)}, for a prefix of bytes.
+     *
+     * @param prefix bytes that the keys begin with
+     * @param options the part, the cursor, and whether to leave the values out
+     * @return the page, with the cursor of the next
+     * @since 0.11.0
+     */
+    public ScanPage<KeyEntry> scanPage(final byte[] prefix, final ScanOptions options) {
+        return scans().awaitPage(prefix, options, ScanCalls::entryOf);
+    }
+
+    /**
+     * Deletes the plain keys that a {@linkplain #scan(String) scan} finds. It is no transaction, may miss keys that are created meanwhile, and can be
+     * repeated. It blocks until it is done, and repeats a delete that fails: for ten seconds, or for six minutes while the nodes are full.
+     *
+     * @param prefix text that the keys begin with; it is no pattern
+     * @return how many keys it has deleted
+     * @throws io.quorate.error.ValidationException if the prefix is empty
+     * @throws io.quorate.error.IncompleteDeleteException if it fails after its first delete has begun, or a wrong clock has kept a key
+     * @since 0.11.0
+     */
+    public PrefixDeleteResult deletePrefix(final String prefix) {
+        return deletePrefix(Values.encode("prefix", prefix));
+    }
+
+    /**
+     * Like {@link #deletePrefix(String)}, for a prefix of bytes.
+     *
+     * @param prefix bytes that the keys begin with
+     * @return how many keys it has deleted
+     * @since 0.11.0
+     */
+    public PrefixDeleteResult deletePrefix(final byte[] prefix) {
+        return PrefixDeletion.ofPlainKeys(this, prefix, () -> {})
+                .deleteAll(() -> scans().stream(prefix, ScanOptions.DEFAULT.keysOnly(), found -> found));
     }
 
     ScanCalls scans() {

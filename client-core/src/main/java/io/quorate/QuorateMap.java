@@ -118,6 +118,17 @@ public interface QuorateMap<V> {
     }
 
     /**
+     * Reads one page of {@link #entries()}. On Redis, that page has all entries.
+     *
+     * @param options the part, the cursor, and the timeout of a page
+     * @return the page, with the cursor of the next
+     * @since 0.11.0
+     */
+    default ScanPage<MapEntry<V>> scanPage(final ScanOptions options) {
+        throw MapFormat.lackedBy(this, "scanPage");
+    }
+
+    /**
      * Like {@link #entries()}, but the nodes send no values.
      *
      * @return the keys, without the prefix; close the stream

@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Spliterator;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -44,6 +45,28 @@ record ScanCalls(Calls calls, int kind, CallOptions usual) {
     /** The converter returns null to leave a key out. */
     <E> CompletableFuture<ScanPage<E>> page(
             final byte[] prefix, final ScanOptions options, final Function<FoundKey, @Nullable E> convert) {
+        return page(prefix, options, convert, options.callOptionsOr(usual).executor());
+    }
+
+    /** The same, on a thread that waits, and so needs no executor. */
+    <E> ScanPage<E> awaitPage(
+            final byte[] prefix, final ScanOptions options, final Function<FoundKey, @Nullable E> convert) {
+        final BlockingCalls blocking = new BlockingCalls(calls, BlockingCalls.MARGIN_NS);
+        blocking.check("scanPage");
+        final CompletableFuture<ScanPage<E>> page = page(prefix, options, convert, null);
+        try {
+            return blocking.await(new ReadFuture<>(calls, null, page), LONGEST_STEP_NS, "scanPage");
+        } finally {
+            // After an interrupt, a page of Redis would go on through all keys.
+            page.cancel(false);
+        }
+    }
+
+    private <E> CompletableFuture<ScanPage<E>> page(
+            final byte[] prefix,
+            final ScanOptions options,
+            final Function<FoundKey, @Nullable E> convert,
+            final @Nullable Executor executor) {
         final Walk walk;
         try {
             walk = start(prefix, options);
@@ -51,8 +74,7 @@ record ScanCalls(Calls calls, int kind, CallOptions usual) {
             return CompletableFuture.failedFuture(e);
         }
         final Pager<E> pager = new Pager<>(walk, convert);
-        final CompletableFuture<ScanPage<E>> page =
-                new ReadFuture<>(calls, options.callOptionsOr(usual).executor(), pager.result);
+        final CompletableFuture<ScanPage<E>> page = new ReadFuture<>(calls, executor, pager.result);
         final var unused = page.whenComplete((result, error) -> {
             pager.result.cancel(false);
             walk.close();

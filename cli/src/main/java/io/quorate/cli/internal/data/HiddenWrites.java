@@ -1,10 +1,8 @@
 package io.quorate.cli.internal.data;
 
-import io.quorate.QuorateClient;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
-import io.quorate.quorum.WriteOrder;
 
 /** Writes in clock order that have lost to a version which was there before. */
 public final class HiddenWrites {
@@ -14,11 +12,6 @@ public final class HiddenWrites {
             "in clock order, a write loses to one from a clock that is ahead: repeat the command, or use --write-order=real-time, which all but older servers allow";
 
     private HiddenWrites() {}
-
-    /** Whether a write may have had no effect. In real-time order, only a concurrent write can supersede it, and then counts as the later one. */
-    public static boolean isHidden(final QuorateClient client, final boolean superseded) {
-        return superseded && client.writeOrder() == WriteOrder.CLOCK;
-    }
 
     /** Fails a command whose writes to so many keys are hidden. */
     static void requireNone(final long keyCount) {

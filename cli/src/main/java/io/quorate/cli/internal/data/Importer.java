@@ -12,6 +12,7 @@ import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.error.BatchFailedException;
 import io.quorate.scan.internal.BulkCalls;
+import io.quorate.scan.internal.LostWrites;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -126,9 +127,9 @@ final class Importer {
     }
 
     private CompletableFuture<Effect> put(final Item item) {
-        return FutureVersions.orIfBlocked(
+        return LostWrites.orIfBlocked(
                 puts.call(item)
-                        .thenCompose(put -> HiddenWrites.isHidden(client, put.superseded())
+                        .thenCompose(put -> LostWrites.isHidden(client, put.superseded())
                                 ? causeOfLoss(item)
                                 : CompletableFuture.completedFuture(Effect.WRITTEN)),
                 Effect.FROM_THE_FUTURE);

@@ -2,30 +2,27 @@ package io.quorate.cli.internal.data;
 
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
+import io.quorate.scan.internal.PrefixDeletion;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Keeps operations in flight, and hands their results over in order, on the caller's thread. By default it repeats only what has
- * surely had no effect: a second write could undo what an application has done since. */
+/**
+ * Keeps operations in flight, and hands their results over in order, on the caller's thread. It repeats only what has surely had no effect: a second
+ * write could undo what an application has done since.
+ */
 final class Pipeline {
-    /** For so long, a command bears with a cluster that makes no progress, as during a restart or a change of members. */
-    static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
+    /** Commands bear with an outage as long as the library's own job does. */
+    static final long RETRY_NS = PrefixDeletion.RETRY_NS;
 
-    static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
-
-    /** Decides whether an operation that has failed is repeated. */
-    interface Patience {
-        boolean repeats(QuorateException error, long waitedNs);
-    }
+    static final long PAUSE_NS = PrefixDeletion.PAUSE_NS;
 
     private record Call<T>(Supplier<CompletableFuture<T>> operation, CompletableFuture<T> first, Consumer<T> onResult) {
-        void finish(final Patience patience) {
+        void finish() {
             CompletableFuture<T> attempt = first;
             final long beganNs = System.nanoTime();
             for (long pauseNs = 0; ; pauseNs = PAUSE_NS) {
@@ -37,7 +34,9 @@ final class Pipeline {
                     if (!(e.getCause() instanceof QuorateException error)) {
                         throw e;
                     }
-                    if (!patience.repeats(error, System.nanoTime() - beganNs)) {
+                    if (!error.retryable()
+                            || error.outcome() != Outcome.NOT_APPLIED
+                            || System.nanoTime() - beganNs > RETRY_NS) {
                         throw error;
                     }
                 }
@@ -49,18 +48,9 @@ final class Pipeline {
     }
 
     private final int capacity;
-    private final Patience patience;
     private final Queue<Call<?>> calls = new ArrayDeque<>();
 
     Pipeline(final int capacity) {
-        this(
-                capacity,
-                (error, waitedNs) ->
-                        error.retryable() && error.outcome() == Outcome.NOT_APPLIED && waitedNs <= RETRY_NS);
-    }
-
-    Pipeline(final int capacity, final Patience patience) {
-        this.patience = patience;
         this.capacity = capacity;
     }
 
@@ -72,7 +62,7 @@ final class Pipeline {
     }
 
     void finishOldest() {
-        calls.remove().finish(patience);
+        calls.remove().finish();
     }
 
     void finishAll() {

@@ -1,18 +1,16 @@
 package io.quorate.cli.internal.data;
 
-import io.quorate.CallOptions;
 import io.quorate.QuorateClient;
+import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.ClientAccess;
 import io.quorate.cli.support.internal.option.ClientOptions;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.UsageError;
-import io.quorate.error.InDoubtException;
-import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
+import io.quorate.scan.internal.PrefixDeletion;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,16 +22,7 @@ import picocli.CommandLine.Spec;
 public final class PrefixDelete {
 
     /** Atomic deletes bring the old value from each replica, as gets do. */
-    public static final int IN_FLIGHT = 2 * Listing.GETS_IN_FLIGHT;
-
-    /** A delete takes space before it frees more. A full node gets that back when it purges, or rewrites its files. */
-    private static final long FULL_MINUTES = 6;
-
-    private enum Effect {
-        DELETED,
-        NEWER,
-        FROM_THE_FUTURE
-    }
+    public static final int IN_FLIGHT = Listing.GETS_IN_FLIGHT + PrefixDeletion.IN_FLIGHT;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -53,12 +42,8 @@ public final class PrefixDelete {
     @Mixin
     private Pace pace;
 
-    private final Pipeline deletes = new Pipeline(IN_FLIGHT - Listing.GETS_IN_FLIGHT, this::repeats);
-    private long count;
-    private long changedCount;
-    private long futureCount;
+    private long foundCount;
     private long leaseCount;
-    private boolean hasToldOfWait;
 
     /** {@return whether a prefix is given. Fails if the options do not fit each other} */
     public boolean isWanted(final boolean hasKey) {
@@ -80,76 +65,53 @@ public final class PrefixDelete {
 
     /** Counts or deletes the keys, prints the result, and returns the exit code. */
     public int run(final QuorateClient client, final ClientOptions options) throws InterruptedException {
-        final Listing listing = new Listing(
-                client, options, Listing.prefixOf(Objects.requireNonNull(prefix), client, options, pace), pace);
-        try {
-            listing.run((isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN).wants(), item -> take(client, item));
-            deletes.finishAll();
+        final byte[] start = Listing.prefixOf(Objects.requireNonNull(prefix), client, options, pace);
+        final Listing listing = new Listing(client, options, start, pace);
+        final Calls calls = ClientAccess.callsOf(client);
+        final PrefixDeletion deletion = isAtomic
+                ? PrefixDeletion.ofAtomicKeys(
+                        calls, client.atomic().async(), calls.requestTimeoutNs(), start, this::tellOfWait)
+                : PrefixDeletion.ofPlainKeys(client, start, this::tellOfWait);
+        try (deletion) {
+            listing.run((isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN).wants(), item -> take(deletion, item));
+            deletion.finish();
         } catch (final CommandFailure | QuorateException e) {
-            pace.say("it has stopped early, and can be repeated. So far it " + result()
+            pace.say("it has stopped early, and can be repeated. So far it " + result(deletion)
                     + (isConfirmed ? ", and perhaps a few more" : ""));
             throw e;
         }
-        final String next = isConfirmed || count == 0 ? "" : ". Add --yes to do it";
+        final String next = isConfirmed || foundCount == 0 ? "" : ". Add --yes to do it";
         spec.commandLine()
                 .getOut()
-                .println(result()
-                        + (count + changedCount + leaseCount == 0 ? listing.hint() : listing.hintOnKind() + next));
-        FutureVersions.requireNone(futureCount);
-        // An atomic key that has changed since it was listed is meant to stay.
-        HiddenWrites.requireNone(isAtomic ? 0 : changedCount);
-        return isConfirmed && count == 0 && listing.hasOtherKind() ? ExitCode.FAILED : ExitCode.OK;
+                .println(result(deletion)
+                        + (foundCount + leaseCount == 0 ? listing.hint() : listing.hintOnKind() + next));
+        FutureVersions.requireNone(deletion.futureCount());
+        HiddenWrites.requireNone(deletion.hiddenCount());
+        return isConfirmed && deletion.deletedCount() == 0 && listing.hasOtherKind() ? ExitCode.FAILED : ExitCode.OK;
     }
 
-    private void take(final QuorateClient client, final Item item) {
+    private void take(final PrefixDeletion deletion, final Item item) {
         if (item.isLease()) {
             leaseCount++;
-        } else if (isConfirmed) {
-            deletes.start(() -> delete(client, item), effect -> {
-                count += effect == Effect.DELETED ? 1 : 0;
-                changedCount += effect == Effect.DELETED ? 0 : 1;
-                futureCount += effect == Effect.FROM_THE_FUTURE ? 1 : 0;
-            });
-        } else {
-            count++;
+            return;
+        }
+        foundCount++;
+        if (isConfirmed) {
+            deletion.delete(item.key(), Objects.requireNonNull(item.version()), item.size());
         }
     }
 
-    /** An atomic key goes by its version, since it may have become a lease. */
-    private static CompletableFuture<Effect> delete(final QuorateClient client, final Item item) {
-        final Effect kept = FutureVersions.isFromTheFuture(item.version()) ? Effect.FROM_THE_FUTURE : Effect.NEWER;
-        return item.kind() == Item.Kind.ATOMIC
-                ? client.atomic()
-                        .async()
-                        .delete(item.key(), Objects.requireNonNull(item.version()))
-                        .thenApply(result -> result.value().found() ? kept : Effect.DELETED)
-                : FutureVersions.orIfBlocked(
-                        client.async()
-                                .delete(item.key(), CallOptions.DEFAULT.withWantPrevious(false))
-                                .thenApply(result ->
-                                        HiddenWrites.isHidden(client, result.superseded()) ? kept : Effect.DELETED),
-                        Effect.FROM_THE_FUTURE);
+    private void tellOfWait() {
+        pace.say("the nodes are full or overloaded: waiting up to " + PrefixDeletion.FULL_MINUTES
+                + " minutes for them to free the space of deleted keys");
     }
 
-    /** A second delete does no harm, so one in doubt is repeated too. */
-    private boolean repeats(final QuorateException error, final long waitedNs) {
-        final QuorateException cause =
-                error instanceof InDoubtException && error.getCause() instanceof QuorateException inner ? inner : error;
-        if (waitedNs <= Pipeline.RETRY_NS) {
-            return cause.retryable();
-        }
-        if (cause instanceof OverloadedException && !hasToldOfWait) {
-            hasToldOfWait = true;
-            pace.say("the nodes are full or overloaded: waiting up to " + FULL_MINUTES
-                    + " minutes for them to free the space of deleted keys");
-        }
-        return cause instanceof OverloadedException && waitedNs < TimeUnit.MINUTES.toNanos(FULL_MINUTES);
-    }
-
-    private String result() {
+    private String result(final PrefixDeletion deletion) {
+        final long keptCount = deletion.keptCount();
         return (isConfirmed ? "deleted " : "would delete ")
-                + Numbers.counted(count, isAtomic ? "atomic key" : "plain key")
-                + (changedCount == 0 ? "" : "; " + Numbers.counted(changedCount, "key") + " kept a newer version")
+                + Numbers.counted(
+                        isConfirmed ? deletion.deletedCount() : foundCount, isAtomic ? "atomic key" : "plain key")
+                + (keptCount == 0 ? "" : "; " + Numbers.counted(keptCount, "key") + " kept a newer version")
                 + (leaseCount == 0
                         ? ""
                         : "; left out " + Numbers.counted(leaseCount, "lease") + ", which only the holder may release");

@@ -13,6 +13,7 @@ import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.option.TargetOptions;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.error.ClockSkewException;
+import io.quorate.scan.internal.LostWrites;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.Version;
 import java.util.Optional;
@@ -70,7 +71,7 @@ abstract class OperationCommand implements Callable<Integer> {
     final int written(
             final QuorateClient connected, final Version version, final Previous previous, final boolean superseded) {
         spec.commandLine().getOut().println(spec.name() + " version " + version + ", before: " + before(previous));
-        if (!HiddenWrites.isHidden(connected, superseded)) {
+        if (!LostWrites.isHidden(connected, superseded)) {
             return ExitCode.OK;
         }
         warn("a replica has a newer version, so gets will not return this " + spec.name());
