@@ -58,8 +58,7 @@ public final class RedisTransport implements Transport {
 
     @Override
     public <T> @Nullable T unwrap(final Class<T> type) {
-        final NameLister lister = (members, replication, env, visitor) ->
-                new RedisNames(replication, options, env).scan(members, visitor);
+        final NameLister lister = (replication, env) -> new RedisNames(replication, options, env);
         if (type == Upkeep.class) {
             return type.cast((Upkeep) this::beginSweeps);
         }

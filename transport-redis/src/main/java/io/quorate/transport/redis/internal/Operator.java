@@ -28,6 +28,10 @@ public final class Operator implements AutoCloseable {
         this.threads = new RedisThreads("quorate-operator", 1);
     }
 
+    Forwarding forwarding() {
+        return forwarding;
+    }
+
     void use(final Forwarding found) {
         forwarding = found;
     }

@@ -75,7 +75,7 @@ class RedisSettingsTest {
         final RedisNames names = new RedisNames(replication, USUAL.withKeyPrefix("other:"), cluster.env);
 
         final String said = assertThrows(
-                        IOException.class, () -> names.scan(cluster.nodes(A, B, C), (name, mayHaveValue) -> {}))
+                        IOException.class, () -> names.resume(cluster.nodes(A, B, C), new RedisScansTest.Pages()))
                 .getMessage();
 
         assertTrue(said.startsWith("the cluster's key prefix is app: and not other:"), said);
