@@ -425,17 +425,12 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         single.bytes = (long) key.length + value.length;
         single.lastNumber = window.enter(1, single.bytes);
         single.portion = startPortion(single.index, 1);
-        try {
-            single.begin(key, value, leftNs);
-        } catch (final Throwable fault) {
-            single.endPortion(1);
-            throw fault;
-        }
+        single.beginOrFreeTurn(key, value, leftNs);
         if (single.admissionState() != AdmissionState.DEFERRED) {
             isAdmitted = true;
         } else if (!mayWait(now)) {
             single.admissionState(AdmissionState.GAVE_UP);
-            single.begin(key, value, leftNs);
+            single.beginOrFreeTurn(key, value, leftNs);
         }
         if (single.admissionState() != AdmissionState.DEFERRED) {
             order.remove(1);
@@ -500,7 +495,10 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     // ---- results
 
     final void keyFailed(final Member member, final int index, final QuorateException ofOperation) {
-        if (member.wasLinkBusy(index) && ofOperation.retryable() && mayRepeatKey()) {
+        if (BulkBudget.mayBeTimeout(ofOperation)
+                && member.wasLinkBusy(index)
+                && ofOperation.retryable()
+                && mayRepeatKey()) {
             member.repeatedCount++;
             repeated.add(index);
             return;
@@ -744,6 +742,15 @@ public abstract class Batch<T, R> extends CallFuture<R> {
 
         /** The engine starts, refuses or defers it. */
         abstract void begin(byte[] key, byte[] value, long leftNs);
+
+        private void beginOrFreeTurn(final byte[] key, final byte[] value, final long leftNs) {
+            try {
+                begin(key, value, leftNs);
+            } catch (final Throwable fault) {
+                endPortion(1);
+                throw fault;
+            }
+        }
     }
 
     /** A key that waits for the get of another call. */

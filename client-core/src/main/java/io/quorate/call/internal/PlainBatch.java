@@ -207,7 +207,12 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
         }
 
         boolean tryBegin(final long leftNs) {
-            id = calls.engine().beginChunk(this, leftNs);
+            try {
+                id = calls.engine().beginChunk(this, leftNs);
+            } catch (final Throwable fault) {
+                endPortion(Integer.MAX_VALUE);
+                throw fault;
+            }
             if (id != Engine.NO_OPERATION) {
                 onStarted();
                 return true;

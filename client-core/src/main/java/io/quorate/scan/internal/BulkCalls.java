@@ -20,7 +20,7 @@ public final class BulkCalls {
     private static final long LONGEST_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** A read is not repeated for ever while other work keeps the link busy. */
-    private static final int MOST_TRIES = 64;
+    static final int MOST_TRIES = 16;
 
     private final Calls calls;
     private final Scans scans;
@@ -59,7 +59,8 @@ public final class BulkCalls {
         return read(first, bytes, call, carried, MOST_TRIES);
     }
 
-    private <T> CompletableFuture<T> read(
+    /** The same, with at most so many tries. */
+    <T> CompletableFuture<T> read(
             final Portion portion,
             final long bytes,
             final Supplier<CompletableFuture<T>> call,
@@ -85,7 +86,8 @@ public final class BulkCalls {
                     try {
                         if (failure == null) {
                             portion.onCarried(carried.applyAsLong(result));
-                        } else if (Retries.causeOf(failure) instanceof QuorateException error && hearsMembers()) {
+                        } else if (Retries.causeOf(failure) instanceof QuorateException error
+                                && mayBeCongestion(error)) {
                             wasBusy[0] = portion.onFailure(bytes) && error.retryable();
                         }
                     } finally {
@@ -94,9 +96,10 @@ public final class BulkCalls {
                 });
     }
 
-    /** If so, a timeout may be due to a busy link. Otherwise the members are out, and less work would fare no better. */
-    boolean hearsMembers() {
-        return calls.engine().hearsQuorum(calls.engine().replication().readQuorum());
+    /** Otherwise the members refuse or are out, and less work would fare no better. */
+    boolean mayBeCongestion(final QuorateException error) {
+        return BulkBudget.mayBeTimeout(error)
+                && calls.engine().hearsQuorum(calls.engine().replication().readQuorum());
     }
 
     /** The portion must be passed on, or withdrawn. */

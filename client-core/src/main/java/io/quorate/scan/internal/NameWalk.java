@@ -100,7 +100,8 @@ final class NameWalk implements Walk {
                 listing.setDaemon(true);
                 listing.start();
             }
-            if (!listed.isEmpty() || isClosed) {
+            // A listing that was pausing a moment ago may have ended since, and then nobody would wake this step.
+            if (!listed.isEmpty() || isClosed || wantsListing()) {
                 return CompletableFuture.completedFuture(true);
             }
             arrival = due;

@@ -89,13 +89,19 @@ public final class RingWalk implements Walk {
         return bulk.turn(bulk.reads(), bytes).thenCompose(portion -> {
             portion.noteShrinkable();
             final long beganNs = calls.env().nowNs();
-            return bulk.read(portion, bytes, () -> readPages(pageBytes), PageMerge::bytes)
+            return bulk.read(
+                            portion,
+                            bytes,
+                            () -> readPages(pageBytes),
+                            PageMerge::bytes,
+                            pageBytes > SMALLEST_PAGE_BYTES ? 1 : BulkCalls.MOST_TRIES)
                     .exceptionallyCompose(failure -> {
                         final Throwable error = Retries.causeOf(failure);
                         final boolean isLate = error instanceof QuorateException known
                                 && known.retryable()
+                                && bulk.mayBeCongestion(known)
                                 && calls.env().nowNs() - beganNs > query.timeoutNs() / 2;
-                        return isLate && pageBytes > SMALLEST_PAGE_BYTES && bulk.hearsMembers()
+                        return isLate && pageBytes > SMALLEST_PAGE_BYTES
                                 ? readPagesInTurn(Math.max(SMALLEST_PAGE_BYTES, pageBytes / SHRINKING))
                                 : CompletableFuture.failedFuture(failure);
                     });

@@ -30,7 +30,11 @@ public final class TypedKey {
     /** Reads an argument. */
     public TypedKey(final String text) {
         this.typed = text.getBytes(StandardCharsets.UTF_8);
-        this.printed = text.indexOf('\\') < 0 ? null : unescaped(typed);
+        final byte[] bytes = text.indexOf('\\') < 0 ? null : unescaped(typed);
+        // No command prints a letter as an escape, so the text of a path such as build\x64 has only one reading.
+        this.printed = bytes != null && (text.equals(SafeText.escaped(bytes)) || text.equals(ESCAPES.formatHex(bytes)))
+                ? bytes
+                : null;
     }
 
     private static byte @Nullable [] unescaped(final byte[] text) {

@@ -99,6 +99,10 @@ final class TypedKeyTest {
 
     @Test
     void shouldWriteTheTextAndNameTheOtherReadingWhenNeitherIsStored() {
+        client.put("buildd/kept", "text");
+        run("delete", "--prefix", "build\\x64", "--yes");
+        assertTrue(client.get("buildd/kept").found());
+
         run("put", "n\\x09", "text").expect(ExitCode.OK, "use --key-hex 6e09");
         assertTrue(client.get("n\\x09").found());
         assertFalse(client.get("n\t").found());

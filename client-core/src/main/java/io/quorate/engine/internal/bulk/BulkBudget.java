@@ -1,5 +1,8 @@
 package io.quorate.engine.internal.bulk;
 
+import io.quorate.error.NodeAnswer;
+import io.quorate.error.QuorateException;
+import io.quorate.error.QuorumNotMetException;
 import io.quorate.time.Env;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,7 +33,14 @@ public final class BulkBudget {
     private static final long STALE_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** The size of replies is forgotten within about so many keys. */
-    private static final int REMEMBERED_KEYS = 16;
+    private static final int REMEMBERED_KEYS = 32;
+
+    private static final int FAR_LARGER = 4;
+
+    /** Other callers wait too, whatever the timeout of the one who has failed. */
+    private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long LONGEST_CLOG_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Env env;
     private final Queue<Portion> waiting = new ArrayDeque<>();
@@ -38,6 +48,7 @@ public final class BulkBudget {
     private final List<Thread> telling = new ArrayList<>();
     private BulkLimit limit = new BulkLimit();
     private volatile long replyBytes = UNKNOWN;
+    private volatile boolean wasFarLarger;
     private long underWayBytes;
     private int underWayCount;
     private long carriedBytes;
@@ -63,14 +74,27 @@ public final class BulkBudget {
         return replyBytes;
     }
 
-    /** Races may lose what was learnt, which is harmless. */
+    /** The mean follows slowly, since values may be mixed, unless they are far larger twice in a row. Races may lose what was learnt, which is harmless. */
     public void noteReplies(final int count, final long totalBytes) {
         final long before = replyBytes;
-        final long after =
-                Math.max(totalBytes / count, before - before * Math.min(count, REMEMBERED_KEYS) / REMEMBERED_KEYS);
-        if (after != before) {
+        final long latest = totalBytes / count;
+        final boolean isFarLarger = latest > FAR_LARGER * before;
+        final long after = before == UNKNOWN || (isFarLarger && wasFarLarger)
+                ? latest
+                : before + Math.floorDiv((latest - before) * Math.min(count, REMEMBERED_KEYS), REMEMBERED_KEYS);
+        if (after != before || isFarLarger != wasFarLarger) {
             replyBytes = after;
+            wasFarLarger = isFarLarger;
         }
+    }
+
+    /** False if replicas have answered with a refusal or an unconfirmed value, which less work would not change. */
+    public static boolean mayBeTimeout(final QuorateException error) {
+        return !(error instanceof QuorumNotMetException missed
+                        && missed.reason() == QuorumNotMetException.Reason.CONFIRM)
+                && error.answers().stream()
+                        .noneMatch(answer -> answer.kind() == NodeAnswer.Kind.REFUSED
+                                || answer.kind() == NodeAnswer.Kind.OVERLOADED);
     }
 
     /** What a portion should have at most, so that all who want a turn get one soon. */
@@ -249,9 +273,10 @@ public final class BulkBudget {
                     hasExcusedLoneFailure = true;
                     cloggedUntilNs = nowNs + timeoutNs;
                 }
+                cloggedUntilNs = nowNs + Math.min(cloggedUntilNs - nowNs, LONGEST_CLOG_NS);
                 if (lateBytes >= BUSY_BYTES && cloggedUntilNs - nowNs > 0) {
                     isPaused = true;
-                    pausedUntilNs = nowNs + timeoutNs;
+                    pausedUntilNs = nowNs + Math.min(timeoutNs, LONGEST_PAUSE_NS);
                 }
                 return cloggedUntilNs - nowNs > 0;
             }

@@ -141,6 +141,19 @@ final class BulkLinksTest {
     }
 
     @Test
+    void shouldTakeFewRoundTripsWhenEveryTwentiethValueIsLarge() {
+        final Link link = new Link(1_000, 80);
+        link.prepare(Job.GET_ALL, 1_000, 100);
+        IntStream.range(0, 50).forEach(i -> link.load.call(1, LoadedCluster.Job.PUT, 20 * i + 7, new byte[100_000]));
+        link.load.awaitCalls();
+        final long beganNs = link.load.world.nowNs();
+
+        assertEquals(1_000, link.run(0, Job.GET_ALL, 1, 1_000, 0), "seed " + SEED);
+        final long roundTrips = (link.load.world.nowNs() - beganNs) / (80 * MS);
+        assertTrue(roundTrips <= 20, roundTrips + " round trips, with seed " + SEED);
+    }
+
+    @Test
     void shouldScanAllKeysWhenTheLinkSuddenlyCarriesAFiftieth() {
         final Link link = new Link(100, 80);
         link.prepare(Job.SCAN, 4_000, 1_000);

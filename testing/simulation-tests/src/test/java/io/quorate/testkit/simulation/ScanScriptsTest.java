@@ -1,6 +1,5 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.scan.internal.ScanCursor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -30,6 +29,7 @@ import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Envelope;
 import io.quorate.quorum.internal.atomic.Lineage;
 import io.quorate.ring.internal.AtomicNames;
+import io.quorate.scan.internal.ScanCursor;
 import io.quorate.scan.internal.ScanQuery;
 import io.quorate.scan.internal.TokenSpan;
 import io.quorate.scan.internal.Walk;
