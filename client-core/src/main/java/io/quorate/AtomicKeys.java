@@ -256,9 +256,15 @@ public final class AtomicKeys {
      * @since 0.11.0
      */
     public PrefixDeleteResult deletePrefix(final byte[] prefix) {
-        return PrefixDeletion.ofAtomicKeys(
-                        calls.calls(), with(calls.options()).async(), calls.timeoutNs(), prefix, () -> {})
-                .deleteAll(() -> scans().stream(prefix, ScanOptions.DEFAULT.keysOnly(), found -> found));
+        return scans().deleteAll(prefix, deletion(prefix, () -> {}));
+    }
+
+    /** A key goes by its version, since it may have become a lease. No executor, whose thread may be the waiting one. */
+    PrefixDeletion deletion(final byte[] prefix, final Runnable onFull) {
+        final AsyncAtomicKeys keys = with(calls.options()).async();
+        return new PrefixDeletion(
+                calls.calls(), true, calls.timeoutNs(), prefix, onFull, (key, version) -> keys.delete(key, version)
+                        .thenApply(result -> result.value().found()));
     }
 
     ScanCalls scans() {

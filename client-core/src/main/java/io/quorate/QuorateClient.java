@@ -17,6 +17,7 @@ import io.quorate.metrics.MetricsView;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.WriteOrder;
 import io.quorate.quorum.internal.atomic.Ttl;
+import io.quorate.scan.internal.LostWrites;
 import io.quorate.scan.internal.PrefixDeletion;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.validation.internal.OptionChecks;
@@ -84,6 +85,9 @@ public final class QuorateClient implements AutoCloseable {
 
     static {
         ClientAccess.provide(client -> ((QuorateClient) client).calls);
+        PrefixDeletion.provide((keys, prefix, onFull) -> keys instanceof AtomicKeys view
+                ? view.deletion(prefix, onFull)
+                : ((QuorateClient) keys).deletion(prefix, onFull));
     }
 
     QuorateClient(final Calls calls) {
@@ -752,8 +756,14 @@ public final class QuorateClient implements AutoCloseable {
      * @since 0.11.0
      */
     public PrefixDeleteResult deletePrefix(final byte[] prefix) {
-        return PrefixDeletion.ofPlainKeys(this, prefix, () -> {})
-                .deleteAll(() -> scans().stream(prefix, ScanOptions.DEFAULT.keysOnly(), found -> found));
+        return scans().deleteAll(prefix, deletion(prefix, () -> {}));
+    }
+
+    private PrefixDeletion deletion(final byte[] prefix, final Runnable onFull) {
+        return new PrefixDeletion(
+                calls, false, calls.requestTimeoutNs(), prefix, onFull, (key, version) -> async.delete(
+                                key, PlainKeyMap.WITHOUT_PREVIOUS)
+                        .thenApply(result -> LostWrites.isHidden(writeOrder(), result.superseded())));
     }
 
     ScanCalls scans() {

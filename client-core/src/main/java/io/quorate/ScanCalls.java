@@ -7,6 +7,7 @@ import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
 import io.quorate.scan.internal.FoundKey;
+import io.quorate.scan.internal.PrefixDeletion;
 import io.quorate.scan.internal.ScanQuery;
 import io.quorate.scan.internal.Walk;
 import io.quorate.transport.internal.fields.PageTerms;
@@ -88,6 +89,11 @@ record ScanCalls(Calls calls, int kind, CallOptions usual) {
         final Walk walk = start(prefix, options);
         // It splits into nothing, since a parallel stream would read far ahead of its consumers.
         return StreamSupport.stream(new Steps<>(walk, convert), false).onClose(walk::close);
+    }
+
+    PrefixDeleteResult deleteAll(final byte[] prefix, final PrefixDeletion deletion) {
+        deletion.deleteAll(() -> stream(prefix, ScanOptions.DEFAULT.keysOnly(), found -> found));
+        return new PrefixDeleteResult(deletion.deletedCount(), deletion.keptCount());
     }
 
     private Walk start(final byte[] prefix, final ScanOptions options) {

@@ -1,6 +1,5 @@
 package io.quorate.scan.internal;
 
-import io.quorate.QuorateClient;
 import io.quorate.error.ClockSkewException;
 import io.quorate.quorum.WriteOrder;
 import io.quorate.version.Version;
@@ -27,7 +26,7 @@ public final class LostWrites {
     }
 
     /** Whether a write may have had no effect. In real-time order, only a concurrent write can supersede it, and then counts as the later one. */
-    public static boolean isHidden(final QuorateClient client, final boolean superseded) {
-        return superseded && client.writeOrder() == WriteOrder.CLOCK;
+    public static boolean isHidden(final WriteOrder order, final boolean superseded) {
+        return superseded && order == WriteOrder.CLOCK;
     }
 }

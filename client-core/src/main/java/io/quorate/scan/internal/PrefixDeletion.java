@@ -1,12 +1,7 @@
 package io.quorate.scan.internal;
 
-import io.quorate.AsyncAtomicKeys;
-import io.quorate.CallOptions;
-import io.quorate.PrefixDeleteResult;
-import io.quorate.QuorateClient;
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.Calls;
-import io.quorate.call.internal.ClientAccess;
 import io.quorate.call.internal.ReadFuture;
 import io.quorate.engine.internal.scan.Scans;
 import io.quorate.error.ErrorDetails;
@@ -20,12 +15,15 @@ import io.quorate.error.ValidationException;
 import io.quorate.version.Version;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes the keys that a scan of a prefix finds, for {@code deletePrefix} and for the command. The command brings its own scan, which it paces.
@@ -48,6 +46,13 @@ public final class PrefixDeletion implements AutoCloseable {
 
     private static final String NAME = "deletePrefix";
 
+    private static final AtomicReference<@Nullable Access> ACCESS = new AtomicReference<>();
+
+    /** Gives the command what no public method may expose. */
+    public interface Access {
+        PrefixDeletion deletionOf(Object keys, byte[] prefix, Runnable onFull);
+    }
+
     private enum Effect {
         DELETED,
         NEWER,
@@ -58,7 +63,7 @@ public final class PrefixDeletion implements AutoCloseable {
 
     private final Calls calls;
     private final boolean isAtomic;
-    private final BiFunction<byte[], Version, CompletableFuture<Effect>> deleter;
+    private final BiFunction<byte[], Version, CompletableFuture<Boolean>> deleter;
     private final Runnable onFull;
     private final BulkCalls bulk;
     private final BlockingCalls blocking;
@@ -70,13 +75,19 @@ public final class PrefixDeletion implements AutoCloseable {
     private boolean hasToldOfFull;
     private volatile boolean isClosed;
 
-    private PrefixDeletion(
+    /**
+     * Refuses an empty prefix.
+     *
+     * @param onFull runs once, when it begins to wait for nodes that are full or overloaded
+     * @param deleter deletes a key that was found with a version, and tells whether a newer one has kept it
+     */
+    public PrefixDeletion(
             final Calls calls,
             final boolean isAtomic,
             final long timeoutNs,
             final byte[] prefix,
             final Runnable onFull,
-            final BiFunction<byte[], Version, CompletableFuture<Effect>> deleter) {
+            final BiFunction<byte[], Version, CompletableFuture<Boolean>> deleter) {
         if (prefix.length == 0) {
             throw new ValidationException(
                     "the prefix is empty, which would delete every key: give at least one character",
@@ -90,42 +101,26 @@ public final class PrefixDeletion implements AutoCloseable {
         this.blocking = new BlockingCalls(calls, BlockingCalls.MARGIN_NS);
     }
 
-    /** {@code onFull} runs once, when it begins to wait for nodes that are full or overloaded. */
-    public static PrefixDeletion ofPlainKeys(final QuorateClient client, final byte[] prefix, final Runnable onFull) {
-        final Calls calls = ClientAccess.callsOf(client);
-        final CallOptions options = CallOptions.DEFAULT.withWantPrevious(false);
-        return new PrefixDeletion(
-                calls,
-                false,
-                calls.requestTimeoutNs(),
-                prefix,
-                onFull,
-                (key, version) -> LostWrites.orIfBlocked(
-                        client.async()
-                                .delete(key, options)
-                                .thenApply(result -> LostWrites.isHidden(client, result.superseded())
-                                        ? keptBy(version, calls)
-                                        : Effect.DELETED),
-                        Effect.FROM_THE_FUTURE));
+    /** The client's class calls it when it is loaded. */
+    public static void provide(final Access access) {
+        ACCESS.compareAndSet(null, access);
     }
 
-    /** An atomic key goes by its version, since it may have become a lease. The view must have no executor, whose thread may be the waiting one. */
-    public static PrefixDeletion ofAtomicKeys(
-            final Calls calls,
-            final AsyncAtomicKeys keys,
-            final long timeoutNs,
-            final byte[] prefix,
-            final Runnable onFull) {
-        return new PrefixDeletion(calls, true, timeoutNs, prefix, onFull, (key, version) -> keys.delete(key, version)
-                .thenApply(result -> result.value().found() ? keptBy(version, calls) : Effect.DELETED));
+    /** The deletion that {@code deletePrefix} of a client, or of its atomic keys, would run. */
+    public static PrefixDeletion of(final Object keys, final byte[] prefix, final Runnable onFull) {
+        return Objects.requireNonNull(ACCESS.get()).deletionOf(keys, prefix, onFull);
     }
 
-    private static Effect keptBy(final Version version, final Calls calls) {
-        return LostWrites.isFromTheFuture(version, calls.env().wallMs()) ? Effect.FROM_THE_FUTURE : Effect.NEWER;
+    private CompletableFuture<Effect> deleteNow(final byte[] key, final Version version) {
+        final Effect kept =
+                LostWrites.isFromTheFuture(version, calls.env().wallMs()) ? Effect.FROM_THE_FUTURE : Effect.NEWER;
+        final CompletableFuture<Effect> effect =
+                deleter.apply(key, version).thenApply(isKept -> isKept ? kept : Effect.DELETED);
+        return isAtomic ? effect : LostWrites.orIfBlocked(effect, Effect.FROM_THE_FUTURE);
     }
 
     /** Deletes all that a scan finds, and fails unless each key is gone or meant to stay. */
-    public PrefixDeleteResult deleteAll(final Supplier<Stream<FoundKey>> scan) {
+    public void deleteAll(final Supplier<Stream<FoundKey>> scan) {
         blocking.check(NAME);
         try (this;
                 Stream<FoundKey> keys = scan.get()) {
@@ -148,7 +143,6 @@ public final class PrefixDeletion implements AutoCloseable {
                                     : "repeat the call, or use write-order=real-time"),
                     new ErrorDetails(Outcome.INDETERMINATE, null, futureCount == 0, List.of(), null));
         }
-        return new PrefixDeleteResult(deletedCount, keptCount);
     }
 
     private IncompleteDeleteException incomplete(final String what, final ErrorDetails details) {
@@ -170,7 +164,7 @@ public final class PrefixDeletion implements AutoCloseable {
                 () -> isClosed
                         ? CompletableFuture.failedFuture(
                                 new OperationCancelledException(NAME + " has ended", ErrorDetails.PERMANENT))
-                        : deleter.apply(key, version));
+                        : deleteNow(key, version));
         hasBegun = true;
         underWay.add(new Delete(start, start.get()));
     }

@@ -15,7 +15,6 @@ import io.quorate.PrefixDeleteResult;
 import io.quorate.QuorateClient;
 import io.quorate.ScanOptions;
 import io.quorate.ScanPage;
-import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.ClientAccess;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.scan.PageAnswer;
@@ -200,8 +199,11 @@ final class ScanJobsTest {
         final Version found = client.atomic().set("junk/1", "old");
         client.atomic().set("junk/1", "new");
 
-        assertEquals(new PrefixDeleteResult(0, 1), atomicDeletion().deleteAll(() -> Stream.of(foundKey(found))));
+        final PrefixDeletion deletion = atomicDeletion();
 
+        deletion.deleteAll(() -> Stream.of(foundKey(found)));
+
+        assertEquals(1, deletion.keptCount());
         assertEquals("new", client.atomic().get("junk/1").text());
     }
 
@@ -238,9 +240,7 @@ final class ScanJobsTest {
     }
 
     private PrefixDeletion atomicDeletion() {
-        final Calls calls = ClientAccess.callsOf(client);
-        return PrefixDeletion.ofAtomicKeys(
-                calls, client.atomic().async(), PATIENCE.toNanos(), "junk/".getBytes(UTF_8), () -> {});
+        return PrefixDeletion.of(client.atomic(), "junk/".getBytes(UTF_8), () -> {});
     }
 
     private static FoundKey foundKey(final Version version) {

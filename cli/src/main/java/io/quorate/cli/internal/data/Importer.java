@@ -129,7 +129,7 @@ final class Importer {
     private CompletableFuture<Effect> put(final Item item) {
         return LostWrites.orIfBlocked(
                 puts.call(item)
-                        .thenCompose(put -> LostWrites.isHidden(client, put.superseded())
+                        .thenCompose(put -> LostWrites.isHidden(client.writeOrder(), put.superseded())
                                 ? causeOfLoss(item)
                                 : CompletableFuture.completedFuture(Effect.WRITTEN)),
                 Effect.FROM_THE_FUTURE);

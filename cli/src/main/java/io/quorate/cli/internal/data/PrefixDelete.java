@@ -1,8 +1,6 @@
 package io.quorate.cli.internal.data;
 
 import io.quorate.QuorateClient;
-import io.quorate.call.internal.Calls;
-import io.quorate.call.internal.ClientAccess;
 import io.quorate.cli.support.internal.option.ClientOptions;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.program.CommandFailure;
@@ -67,11 +65,7 @@ public final class PrefixDelete {
     public int run(final QuorateClient client, final ClientOptions options) throws InterruptedException {
         final byte[] start = Listing.prefixOf(Objects.requireNonNull(prefix), client, options, pace);
         final Listing listing = new Listing(client, options, start, pace);
-        final Calls calls = ClientAccess.callsOf(client);
-        final PrefixDeletion deletion = isAtomic
-                ? PrefixDeletion.ofAtomicKeys(
-                        calls, client.atomic().async(), calls.requestTimeoutNs(), start, this::tellOfWait)
-                : PrefixDeletion.ofPlainKeys(client, start, this::tellOfWait);
+        final PrefixDeletion deletion = PrefixDeletion.of(isAtomic ? client.atomic() : client, start, this::tellOfWait);
         try (deletion) {
             listing.run((isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN).wants(), item -> take(deletion, item));
             deletion.finish();

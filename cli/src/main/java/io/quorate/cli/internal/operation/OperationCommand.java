@@ -71,7 +71,7 @@ abstract class OperationCommand implements Callable<Integer> {
     final int written(
             final QuorateClient connected, final Version version, final Previous previous, final boolean superseded) {
         spec.commandLine().getOut().println(spec.name() + " version " + version + ", before: " + before(previous));
-        if (!LostWrites.isHidden(connected, superseded)) {
+        if (!LostWrites.isHidden(connected.writeOrder(), superseded)) {
             return ExitCode.OK;
         }
         warn("a replica has a newer version, so gets will not return this " + spec.name());
