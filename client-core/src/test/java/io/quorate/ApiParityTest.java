@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each blocking method has a twin with a future, and the other way round. */
 class ApiParityTest {
 
-    /** These send nothing, lead to another API, or are streams, whose twins return pages. */
+    /** These send nothing, lead to another API, or walk over all keys: the twins of those return pages. */
     private static final Set<String> WITHOUT_TWIN = Set.of(
             "async",
             "atomic",
@@ -26,6 +26,8 @@ class ApiParityTest {
             "entries",
             "keys",
             "scan",
+            "scanPage",
+            "deletePrefix",
             "explain",
             "metrics",
             "nodes",

@@ -82,6 +82,8 @@ class EveryMethodTest {
             "watch",
             "watchHolder",
             "scan",
+            "scanPage",
+            "deletePrefix",
             "entries",
             "keys",
             "rateLimiter",

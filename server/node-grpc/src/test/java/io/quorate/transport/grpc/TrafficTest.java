@@ -122,6 +122,9 @@ class TrafficTest {
         for (int i = 0; i < keys; i++) {
             entries.put(key(i), "v");
         }
+        // A client that does not know the size of its values begins with one key.
+        client.getAll(entries.keySet());
+        awaitStillness();
         final Traffic.Counts start = transport.runtime().traffic().counts();
         client.putAll(entries);
         awaitStillness();
