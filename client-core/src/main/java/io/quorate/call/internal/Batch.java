@@ -17,10 +17,12 @@ import io.quorate.engine.internal.operation.OperationCodes;
 import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
 import io.quorate.engine.internal.window.Progress;
+import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
+import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.Counter;
@@ -205,9 +207,22 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             caller.awaitPermits();
         } else if (entries.size() <= calls.batchConcurrency() && calls.gate().refusesBatch(entries.size())) {
             firstAdmission = AdmissionState.REFUSED;
+        } else if (!isSmall && turns.budget.backlogBytes().get() > calls.gate().maxBytes()) {
+            refuseForBacklog();
+            return this;
         }
         pump();
         return this;
+    }
+
+    /** Nothing else limits the futures that wait for their turn. */
+    private void refuseForBacklog() {
+        final OverloadedException error = new OverloadedException(
+                "a batch was not started, since those that wait for the link have more than max-in-flight-bytes: start fewer at once, or use blocking calls",
+                ErrorDetails.TRANSIENT);
+        while (!order.isEmpty()) {
+            skip(order.peek(), error);
+        }
     }
 
     @Override
@@ -253,6 +268,11 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         if (entries.size() > calls.batchConcurrency()) {
             // Further keys would use up their timeouts in the client.
             window.limitTo(calls.engine().keysUnderOverload(kind, window.sizeClass()));
+        }
+        if (!isSmall && !order.isEmpty()) {
+            turns.budget.limitTo(calls.engine()
+                    .keysUnderOverload(
+                            kind, SizeClass.of(Math.max(entries.length(order.peek()), expectedReplyBytes()))));
         }
         for (Integer index = repeated.poll(); index != null; index = repeated.poll()) {
             order.repeat(index);

@@ -15,6 +15,9 @@ final class BatchTurns {
     /** A batch of so few bytes, with all copies, is no more work than a single call. So it waits for no other, and an overload sheds it as one. */
     private static final long SMALL_BATCH_BYTES = 32 << 10;
 
+    /** So many keys share one turn. Under overload, all such batches would otherwise be half done, and none would end. */
+    private static final int FEW_KEYS = 16;
+
     /** With several portions under way, the link carries one while another waits for its answers. */
     private static final int PORTIONS_PER_SHARE = 2;
 
@@ -26,6 +29,8 @@ final class BatchTurns {
     private final Runnable onTurn;
     private @Nullable Portion next;
     private int nextKeys;
+    private boolean hasBegun;
+    private long backlogBytes;
     private long askedReplyBytes;
 
     BatchTurns(
@@ -89,9 +94,17 @@ final class BatchTurns {
                 bytes += added;
             }
             askedReplyBytes = replyBytes;
-            next = budget.ask(bytes, timeoutNs, onTurn);
+            next = budget.ask(bytes, timeoutNs, onTurn, hasBegun && entries.size() <= FEW_KEYS);
         }
-        return next.isDue() ? nextKeys : 0;
+        if (next.isDue()) {
+            return nextKeys;
+        }
+        if (!hasBegun && backlogBytes == 0) {
+            // Of a long batch, only so many keys would have been in flight.
+            backlogBytes = bytesOf(0, Math.min(entries.size(), Chunk.MAX_KEYS), Math.max(0, replyBytes)) / copies;
+            budget.backlogBytes().addAndGet(backlogBytes);
+        }
+        return 0;
     }
 
     /** Starts the portion whose turn it is. Keys that have needed no turn have none, unless they {@code mayBeRepeated}. */
@@ -99,6 +112,8 @@ final class BatchTurns {
     Portion start(final int index, final int keys, final long replyBytes, final boolean mayBeRepeated) {
         final Portion portion = next == null && mayBeRepeated ? budget.take(timeoutNs) : next;
         next = null;
+        hasBegun = true;
+        leaveBacklog();
         if (portion != null) {
             portion.start(keys, bytesOf(index, keys, replyBytes));
         }
@@ -109,8 +124,16 @@ final class BatchTurns {
     void withdraw() {
         final Portion portion = next;
         next = null;
+        leaveBacklog();
         if (portion != null) {
             portion.withdraw();
+        }
+    }
+
+    private void leaveBacklog() {
+        if (backlogBytes != 0) {
+            budget.backlogBytes().addAndGet(-backlogBytes);
+            backlogBytes = 0;
         }
     }
 }

@@ -6,9 +6,11 @@ import io.quorate.error.QuorumNotMetException;
 import io.quorate.time.Env;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,12 +45,14 @@ public final class BulkBudget {
     private static final long LONGEST_CLOG_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Env env;
-    private final Queue<Portion> waiting = new ArrayDeque<>();
+    private final Deque<Portion> waiting = new ArrayDeque<>();
     private final Queue<Portion> granted = new ArrayDeque<>();
     private final List<Thread> telling = new ArrayList<>();
     private BulkLimit limit = new BulkLimit();
     private volatile long replyBytes = UNKNOWN;
     private volatile boolean wasFarLarger;
+    private final AtomicLong backlogBytes = new AtomicLong();
+    private volatile int mostPortions = Integer.MAX_VALUE;
     private long underWayBytes;
     private int underWayCount;
     private long carriedBytes;
@@ -97,6 +101,18 @@ public final class BulkBudget {
                                 || answer.kind() == NodeAnswer.Kind.OVERLOADED);
     }
 
+    /** Follows a send window that has shrunk. Further keys would use up their timeouts in it. */
+    public void limitTo(final int keys) {
+        if (mostPortions != keys) {
+            mostPortions = keys;
+        }
+    }
+
+    /** The bytes of the batches that wait for their first turn. */
+    public AtomicLong backlogBytes() {
+        return backlogBytes;
+    }
+
     /** What a portion should have at most, so that all who want a turn get one soon. */
     public synchronized long shareBytes() {
         return limit.bytes() / (1 + waiting.size());
@@ -116,14 +132,22 @@ public final class BulkBudget {
      *
      * @param onTurn runs later, on any thread, unless the portion {@linkplain Portion#isDue is due} at once
      */
-    public synchronized Portion ask(final long bytes, final long timeoutNs, final Runnable onTurn) {
+    public Portion ask(final long bytes, final long timeoutNs, final Runnable onTurn) {
+        return ask(bytes, timeoutNs, onTurn, false);
+    }
+
+    /** The same. One that {@code continuesTurn} goes before all who wait. */
+    public synchronized Portion ask(
+            final long bytes, final long timeoutNs, final Runnable onTurn, final boolean continuesTurn) {
         final Portion portion = new Portion(bytes, timeoutNs, onTurn);
         if (underWayCount == 0 && portion.beganNs - servedNs > STALE_NS) {
             limit = new BulkLimit();
             servedNs = portion.beganNs;
         }
-        if (waiting.isEmpty() && fits(portion)) {
+        if ((waiting.isEmpty() || continuesTurn) && fits(portion)) {
             portion.grant();
+        } else if (continuesTurn) {
+            waiting.addFirst(portion);
         } else {
             waiting.add(portion);
         }
@@ -139,7 +163,9 @@ public final class BulkBudget {
 
     private boolean fits(final Portion portion) {
         isPaused = isPaused && pausedUntilNs - env.nowNs() > 0;
-        return !isPaused && (underWayCount == 0 || underWayBytes + portion.bytes <= limit.bytes());
+        return !isPaused
+                && (underWayCount == 0
+                        || (underWayBytes + portion.bytes <= limit.bytes() && underWayCount < mostPortions));
     }
 
     /** A turn may end at once, and free the next. One loop for each thread keeps the stack flat, and a thread that user code blocks holds up no other. */
@@ -224,8 +250,8 @@ public final class BulkBudget {
                 underWayBytes += startedBytes - bytes;
                 bytes = startedBytes;
                 openKeys = keys;
-                wasSmallest = underWayBytes <= BulkLimit.FEWEST_BYTES
-                        || (underWayCount == 1 && keys == 1 && !mayShrink && 2 * bytes > limit.bytes());
+                wasSmallest = underWayCount == 1
+                        && (bytes <= BulkLimit.FEWEST_BYTES || (keys == 1 && !mayShrink && 2 * bytes > limit.bytes()));
                 beganNs = env.nowNs();
                 carriedBefore = carriedBytes;
             }
@@ -294,6 +320,10 @@ public final class BulkBudget {
                 underWayBytes -= freed;
                 openKeys -= keys;
                 underWayCount -= openKeys == 0 ? 1 : 0;
+                if (underWayCount == 0 && waiting.isEmpty()) {
+                    // Only batches keep it current.
+                    limitTo(Integer.MAX_VALUE);
+                }
             }
             giveTurns();
         }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import io.quorate.AsyncQuorateClient;
 import io.quorate.CallOptions;
 import io.quorate.KeyResult;
+import io.quorate.call.internal.ClientAccess;
+import io.quorate.engine.internal.bulk.BulkBudgets;
 import io.quorate.error.BatchFailedException;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
@@ -147,6 +149,11 @@ final class BatchAsSinglesTest {
                 // So that the client knows the sizes of the values.
                 singles(scripted.client.async(), OperationKind.PUT);
                 scripted.endAllSends();
+                ClientAccess.callsOf(scripted.client)
+                        .engine()
+                        .part(BulkBudgets.class)
+                        .writes()
+                        .noteReplies(1, 0);
                 final OperationKind kind = List.of(
                                 OperationKind.GET, OperationKind.GET, OperationKind.PUT, OperationKind.DELETE)
                         .get(random.nextInt(4));

@@ -6,6 +6,7 @@ import static io.quorate.testkit.simulation.LoadedCluster.SEED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.engine.internal.EngineConfig;
 import io.quorate.testkit.simulation.BulkJobs.Job;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,6 +161,17 @@ final class BulkLinksTest {
         link.load.world.after(500 * MS, () -> link.down.setRate(2 * BYTES_PER_MBIT));
 
         assertEquals(4_000, link.run(0, Job.SCAN, 8, 0, 0), "seed " + SEED);
+    }
+
+    @Test
+    void shouldRefuseFurtherFuturesWhenThoseThatWaitHaveTheClientsWholeCapacity() {
+        final Link link = new Link(1_000, 1);
+        final int fitting = (int) (EngineConfig.Limits.DEFAULT.maxInFlightBytes() >> 21);
+
+        final int stored = link.run(0, Job.PUT_ALL, fitting + 20, 2, 1 << 20);
+
+        assertTrue(stored >= 2 * fitting && stored <= 2 * (fitting + 2), stored + " keys, with seed " + SEED);
+        assertEquals(2, link.run(0, Job.PUT_ALL, 1, 2, 1 << 20));
     }
 
     @Test
