@@ -59,6 +59,17 @@ final class ScanCursorsTest {
     }
 
     @Test
+    void shouldRefuseWhenBothClustersComeFromAUrl() {
+        try (QuorateClient one = filled(QuorateClient.connect("quorate+embedded://"));
+                QuorateClient other = QuorateClient.connect("quorate+embedded://")) {
+            final ScanOptions foreign = ScanOptions.DEFAULT.after(
+                    one.scanPage("a/", ScanOptions.DEFAULT).cursor());
+
+            assertThrows(IllegalArgumentException.class, () -> other.scanPage("a/", foreign));
+        }
+    }
+
+    @Test
     void shouldResumeWhenTheCursorHasFormat1() {
         assertEquals(
                 client.scan("a/", ScanOptions.DEFAULT.part(1, 2)).count(),

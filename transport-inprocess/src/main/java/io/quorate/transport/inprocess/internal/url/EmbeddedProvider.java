@@ -16,6 +16,7 @@ import io.quorate.url.internal.TransportProvider;
 import io.quorate.validation.KeyValuePolicy;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The transport of {@code quorate+embedded://}: a new cluster that fits its one client, and ends with it. */
 public final class EmbeddedProvider implements TransportProvider {
@@ -56,6 +57,11 @@ public final class EmbeddedProvider implements TransportProvider {
         @Override
         public List<String> defaultSeeds() {
             return transport.defaultSeeds();
+        }
+
+        @Override
+        public <T> @Nullable T unwrap(final Class<T> type) {
+            return transport.unwrap(type);
         }
 
         @Override
