@@ -301,7 +301,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     }
 
     private void setAlarm() {
-        final boolean awaitsOthers = caller == null && window.isEmpty();
+        final boolean awaitsOthers = caller == null && window.isEmpty() && !awaitsTurn;
         final long hungNs = Math.max(SHORTEST_CHECK_NS, Math.min(LONGEST_CHECK_NS, timeout.ns() / HUNG_SHARE));
         alarm = Alarm.SET;
         final AtomicReference<@Nullable Batch<T, R>> target = alarmTarget;
@@ -342,6 +342,10 @@ public abstract class Batch<T, R> extends CallFuture<R> {
             return false;
         }
         final long nowNs = calls.env().nowNs();
+        if (now == RUNNING && hasWaitedInVain(nowNs)) {
+            stage.compareAndSet(now, new BatchStage.Outage(null));
+            return true;
+        }
         if (timeout.isPerKey() && (index > 0 || !order.isInOrder() || hasWaitedForTurn)) {
             deadlineNs = nowNs + timeout.ns();
         }
@@ -387,6 +391,23 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         return true;
     }
 
+    /** If all who have waited for so long started at once, the nodes would never catch up. */
+    private boolean hasWaitedInVain(final long nowNs) {
+        return hasWaitedForTurn
+                && !isAdmitted
+                && nowNs - batchCalledNs > timeout.ns()
+                && turns.budget.hasServedNobodyFor(timeout.ns())
+                && calls.engine().mayLackQuorum(calls.quorumOf(kind));
+    }
+
+    /** If no key has a quorum, none is held up by the others. The nodes may then only be overloaded, and more keys would keep them so. */
+    private boolean lackOnlySomeKeysAQuorum() {
+        final int quorum = calls.quorumOf(kind);
+        return calls.engine().mayLackQuorum(quorum)
+                && calls.engine().mayHaveQuorum(quorum)
+                && !turns.budget.isClogged();
+    }
+
     /** Keys without a quorum would hold the budget until they time out. A caller that has waited for capacity holds that. */
     private boolean needsTurn(final BatchStage now) {
         final boolean needs = now == RUNNING
@@ -394,7 +415,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
                 && !isSmall
                 && isAccepted
                 && !batches.isClosed()
-                && (!calls.engine().mayLackQuorum(calls.quorumOf(kind)) || turns.budget.isClogged());
+                && !lackOnlySomeKeysAQuorum();
         if (!needs) {
             turns.withdraw();
         }

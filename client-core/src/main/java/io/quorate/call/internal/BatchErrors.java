@@ -52,10 +52,14 @@ final class BatchErrors {
             return new OperationCancelledException(what + "its batch was cancelled", ErrorDetails.TRANSIENT);
         }
         final QuorateException cause = stage instanceof BatchStage.Outage outage ? outage.cause() : null;
-        final String why = cause == null
-                ? "the " + timeoutMs + " ms deadline of its batch of " + keyCount
-                        + " keys had passed; raise it, or use CallOptions.withTimeoutPerKey"
-                : "the keys before it had all failed for " + timeoutMs + " ms; repeat it when the cluster answers";
+        final String why;
+        if (stage instanceof BatchStage.Outage) {
+            why = (cause == null ? "its batch had waited for its turn for " : "the keys before it had all failed for ")
+                    + timeoutMs + " ms; repeat it when the cluster answers";
+        } else {
+            why = "the " + timeoutMs + " ms deadline of its batch of " + keyCount
+                    + " keys had passed; raise it, or use CallOptions.withTimeoutPerKey";
+        }
         return new QuorumNotMetException(
                 what + why,
                 QuorumNotMetException.Reason.DEADLINE,

@@ -2,6 +2,7 @@ package io.quorate.call.internal;
 
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
 import io.quorate.error.QuorateException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a {@link Batch} stands.
@@ -34,8 +35,8 @@ sealed interface BatchStage {
     /** The blocked caller has waited for capacity, with this result for the next key. */
     record Resumed(AdmissionState admission) implements BatchStage {}
 
-    /** Nothing but failures has come for a whole timeout, so the keys that have not started fail. */
-    record Outage(QuorateException cause) implements BatchStage {}
+    /** Nothing but failures has come for a whole timeout, so the keys that have not started fail. It has no cause if none has had its turn. */
+    record Outage(@Nullable QuorateException cause) implements BatchStage {}
 
     default boolean startsKeys() {
         return this == Simple.RUNNING || this instanceof Stalled || this instanceof Resumed;

@@ -221,6 +221,11 @@ public interface Engine {
         throw new UnsupportedOperationException(getClass().getName() + " has no " + type.getSimpleName());
     }
 
+    /** {@return whether so many nodes are healthy that some keys may have a quorum of this size} */
+    default boolean mayHaveQuorum(final int quorum) {
+        return true;
+    }
+
     /** {@return whether so many replicas of every key send anything, so that a timeout may be due to a busy link} */
     default boolean hearsQuorum(final int quorum) {
         return false;

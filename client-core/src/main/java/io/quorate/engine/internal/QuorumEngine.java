@@ -571,6 +571,12 @@ public final class QuorumEngine implements Engine {
     }
 
     @Override
+    public boolean mayHaveQuorum(final int quorum) {
+        final Topology current = topology.get();
+        return current != null && current.mayHaveQuorum(quorum);
+    }
+
+    @Override
     public boolean hearsQuorum(final int quorum) {
         final Topology current = topology.get();
         return current != null && current.hearsQuorum(quorum, env.nowNs());

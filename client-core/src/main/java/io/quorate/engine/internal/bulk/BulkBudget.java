@@ -123,6 +123,11 @@ public final class BulkBudget {
         return cloggedUntilNs - env.nowNs() > 0;
     }
 
+    /** Late replies that may fill the link count as served. */
+    public synchronized boolean hasServedNobodyFor(final long ns) {
+        return env.nowNs() - servedNs > ns && !isClogged();
+    }
+
     public synchronized long limitBytes() {
         return limit.bytes();
     }
@@ -228,10 +233,7 @@ public final class BulkBudget {
             }
             synchronized (BulkBudget.this) {
                 final long nowNs = isGranted ? 0 : env.nowNs();
-                if (!isGranted
-                        && nowNs - beganNs > timeoutNs
-                        && nowNs - servedNs > timeoutNs
-                        && nowNs - cloggedUntilNs > 0) {
+                if (!isGranted && nowNs - beganNs > timeoutNs && hasServedNobodyFor(timeoutNs)) {
                     waiting.remove(this);
                     grant();
                 }

@@ -56,6 +56,18 @@ final class PeakTest {
         assertTrue(figures.hold(), report);
     }
 
+    /** With these seeds, a second node looks unhealthy for a moment while many batches wait. */
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3})
+    void shouldNotFloodTheNodesWhenWaitingBatchesLoseTheirQuorum(final long seed) {
+        final Peak.Figures figures = new Peak(8, 10, Job.BATCH, Values.LARGE, Twist.DEAD_REPLICA).run(seed);
+
+        assertTrue(
+                figures.served() >= 0.8 && figures.inDoubt() < 0.01 && figures.lostLeases() == 0,
+                figures + ", with seed " + seed);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"PUT", "UPDATE", "BATCH"})
     void shouldServeItsCapacityWhenEightClientsOfferThreeTimesAsMuch(final Job job) {
