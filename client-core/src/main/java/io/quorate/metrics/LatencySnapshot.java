@@ -1,6 +1,6 @@
 package io.quorate.metrics;
 
-import io.quorate.metrics.internal.LatencyRecorder;
+import io.quorate.metrics.internal.LatencyRange;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
@@ -38,7 +38,7 @@ public final class LatencySnapshot {
 
     /** {@return an empty snapshot} */
     public static LatencySnapshot empty() {
-        return new LatencySnapshot(LatencyRecorder.emptyHistogram());
+        return new LatencySnapshot(LatencyRange.emptyHistogram());
     }
 
     /** {@return the number of durations} */

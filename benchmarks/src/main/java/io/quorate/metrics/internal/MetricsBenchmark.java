@@ -32,9 +32,9 @@ public class MetricsBenchmark extends ShortOperation {
 
     private final ClientMetrics metrics = new ClientMetrics(new NoGauges());
     private final AtomicLong counter = new AtomicLong();
-    private final Recorder recorder = new Recorder(1, LatencyRecorder.MAX_NS, LatencyRecorder.SIGNIFICANT_DIGITS);
+    private final Recorder recorder = new Recorder(1, LatencyRange.MAX_NS, LatencyRange.SIGNIFICANT_DIGITS);
     private final SynchronizedHistogram synchronizedHistogram =
-            new SynchronizedHistogram(1, LatencyRecorder.MAX_NS, LatencyRecorder.SIGNIFICANT_DIGITS);
+            new SynchronizedHistogram(1, LatencyRange.MAX_NS, LatencyRange.SIGNIFICANT_DIGITS);
 
     /** What each thread has for itself: its next latency. */
     @State(Scope.Thread)

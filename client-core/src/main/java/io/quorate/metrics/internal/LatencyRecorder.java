@@ -9,7 +9,7 @@ import org.HdrHistogram.Histogram;
  *
  * <p><b>Threads.</b> Thread-safe. Recording is lock-free and never throws.
  *
- * <p><b>Units.</b> Nanoseconds, accurate to 1%, clamped to 0 to {@link #MAX_NS}.
+ * <p><b>Units.</b> Nanoseconds, accurate to 1%, clamped to 0 to {@link LatencyRange#MAX_NS}.
  *
  * <p><b>Allocation.</b> The recorder and each snapshot take about 40 KB, and as much again for each busy thread.
  *
@@ -17,11 +17,8 @@ import org.HdrHistogram.Histogram;
  */
 public final class LatencyRecorder {
 
-    static final long MAX_NS = 3_600_000_000_000L;
-    static final int SIGNIFICANT_DIGITS = 2;
-
     /*
-     * Counts in the buckets of an HdrHistogram with these limits: one per nanosecond up to 256, then 128 for each power
+     * Counts in the buckets of an HdrHistogram of the LatencyRange: one per nanosecond up to 256, then 128 for each power
      * of two. HdrHistogram's own recorders take two or more atomic steps per value. Here the busiest threads, such as
      * event loops, take none, and the others one. A copy can miss only values that are
      * recorded while it is taken, and its count matches its content.
@@ -29,7 +26,7 @@ public final class LatencyRecorder {
     private static final int BUSY_THREADS = 4;
     private static final int STEP_BITS = 7;
     private static final long EXACT_MASK = (2L << STEP_BITS) - 1;
-    private static final int BUCKETS = bucketOf(MAX_NS) + 1;
+    private static final int BUCKETS = bucketOf(LatencyRange.MAX_NS) + 1;
 
     private final OwnedCounts owned = new OwnedCounts(BUCKETS, BUSY_THREADS);
     private final AtomicLongArray shared = new AtomicLongArray(BUCKETS);
@@ -39,14 +36,14 @@ public final class LatencyRecorder {
     }
 
     void record(final long ns, final int count) {
-        final int bucket = bucketOf(Math.max(0, Math.min(ns, MAX_NS)));
+        final int bucket = bucketOf(Math.max(0, Math.min(ns, LatencyRange.MAX_NS)));
         if (!owned.tryAdd(bucket, count)) {
             shared.addAndGet(bucket, count);
         }
     }
 
     LatencySnapshot snapshot() {
-        final Histogram copy = emptyHistogram();
+        final Histogram copy = LatencyRange.emptyHistogram();
         for (int bucket = 0; bucket < BUCKETS; bucket++) {
             final long count = owned.sum(bucket) + shared.get(bucket);
             if (count != 0) {
@@ -64,9 +61,5 @@ public final class LatencyRecorder {
     private static long lowestNsOf(final int bucket) {
         final int shift = Math.max(0, (bucket >>> STEP_BITS) - 1);
         return (long) (bucket - (shift << STEP_BITS)) << shift;
-    }
-
-    public static Histogram emptyHistogram() {
-        return new Histogram(1, MAX_NS, SIGNIFICANT_DIGITS);
     }
 }

@@ -51,9 +51,9 @@ class LatencyRecorderTest {
         final long seed = 11;
         final SplittableRandom random = new SplittableRandom(seed);
         final LatencyRecorder recorder = new LatencyRecorder();
-        final Histogram expected = LatencyRecorder.emptyHistogram();
+        final Histogram expected = LatencyRange.emptyHistogram();
         for (int i = 0; i < 100_000; i++) {
-            final long ns = random.nextLong(LatencyRecorder.MAX_NS + 1) >> random.nextInt(43);
+            final long ns = random.nextLong(LatencyRange.MAX_NS + 1) >> random.nextInt(43);
             recorder.record(ns);
             expected.recordValue(ns);
         }
@@ -69,7 +69,7 @@ class LatencyRecorderTest {
         final LatencySnapshot snapshot = recorder.snapshot();
         assertEquals(3, snapshot.count());
         assertEquals(0, snapshot.minNs());
-        assertNear(LatencyRecorder.MAX_NS, snapshot.maxNs());
+        assertNear(LatencyRange.MAX_NS, snapshot.maxNs());
     }
 
     @Test
