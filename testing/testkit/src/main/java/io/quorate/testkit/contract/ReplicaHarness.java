@@ -1,7 +1,6 @@
 package io.quorate.testkit.contract;
 
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.testkit.contract.internal.ContractNodes;
 import io.quorate.transport.Transport;
 
 /**
@@ -11,7 +10,6 @@ import io.quorate.transport.Transport;
  * true when it returns.
  *
  * <p><b>Nodes</b> start empty, and are members of one ring of epoch {@link #ringEpoch()} that names every node started so far.
- * {@link ContractNodes} makes {@link io.quorate.node.StorageNode}s of this kind.
  */
 public interface ReplicaHarness extends AutoCloseable {
 
