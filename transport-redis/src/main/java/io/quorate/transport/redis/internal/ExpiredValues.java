@@ -2,7 +2,6 @@ package io.quorate.transport.redis.internal;
 
 import io.quorate.redis.internal.RespReply;
 import io.quorate.transport.AtomicStates;
-import io.quorate.transport.redis.RedisSweep;
 import io.quorate.version.Version;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One pass of a {@link RedisSweep}: finds expired states on each server, and gives their tombstones to all replicas. */
+/** One pass of a sweep: finds expired states on each server, and gives their tombstones to all replicas. */
 public final class ExpiredValues {
     /** The format and the expiry. */
     private static final int STATE_START_BYTES = 1 + Long.BYTES;
