@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.node.internal.AnswerListener;
 import io.quorate.node.internal.NodeParts;
+import io.quorate.node.internal.PartsAccessor;
 import io.quorate.node.internal.PeerProtocol;
 import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.ring.NodeRing;
@@ -66,6 +67,10 @@ public final class StorageNode implements AutoCloseable {
             "atomic keys are off, since an older release bootstrapped this cluster:"
                     + " upgrade all nodes, then restart one with --atomic";
 
+    static {
+        PartsAccessor.register(StorageNode.class, node -> node.parts);
+    }
+
     private final NodeConfig config;
     private final StorageEngine engine;
     private final Env env;
@@ -80,7 +85,6 @@ public final class StorageNode implements AutoCloseable {
     private final ScanPages pages;
     private final ReaderExpiry readerExpiry;
     private final RestoreMark restoreMark;
-    /** {@code Nodes} reads this field by its name. */
     private final NodeParts parts;
 
     private volatile boolean servesLimiters;
