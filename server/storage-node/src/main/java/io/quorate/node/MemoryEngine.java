@@ -4,6 +4,7 @@ import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.internal.MemoryFacts;
+import io.quorate.node.internal.WriteOutcome;
 import io.quorate.node.internal.memory.Capacity;
 import io.quorate.node.internal.memory.HashedKey;
 import io.quorate.node.internal.memory.KeyBatch;
@@ -18,7 +19,6 @@ import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.version.Versions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -340,43 +340,71 @@ public final class MemoryEngine implements StorageEngine {
 
     private Written store(
             final Segment segment, final Lookup key, final ReplicaRequest request, final NodeReply reply) {
-        final int flags = request.flags();
         segment.find(key);
-        final int held = key.state();
+        final WriteOutcome outcome = WriteOutcome.of(
+                heededFlagsOf(request),
+                request.timestamp(),
+                request.writerId(),
+                purged.contains(key, request),
+                key.state(),
+                key.timestamp(),
+                key.writerId());
+        return switch (outcome) {
+            case REPLACE -> replace(segment, key, request, reply);
+            case EQUAL -> keep(segment, ReplicaReply.EQUAL, key, request, reply);
+            case KEEP -> keep(segment, ReplicaReply.KEPT_NEWER, key, request, reply);
+            case TOO_LATE -> Written.TOO_OLD;
+            case FORGET -> forget(segment, key, request, reply);
+            case PURGE_HELD -> purge(segment, true, key, request, reply);
+            case PURGE_OTHER -> purge(segment, false, key, request, reply);
+        };
+    }
 
-        final int order = held == ReplicaReply.ABSENT
-                ? 1
-                : Versions.compare(request.timestamp(), request.writerId(), key.timestamp(), key.writerId());
-        if ((flags & FLAG_FORGET) != 0) {
-            setHeld(key, ReplicaReply.KEPT_NEWER, reply);
-            if (order == 0) {
-                capacity.add(-1, -(bytesOf(request, key.valueLength()) + purged.forget(key)));
-                segment.remove(key);
-                capacity.countTombstones(held, ReplicaReply.ABSENT);
-                updateTree(key, ReplicaReply.ABSENT, request);
-                reply.setHeld(ReplicaReply.STORED, 0, 0);
-            }
-            return Written.DONE;
-        }
-        if ((flags & ReplicaRequest.FLAG_PURGE) != 0) {
-            return purge(segment, order == 0, key, request, reply);
-        }
-        if (StorageEngine.refusesLateValue(flags, held, order > 0)) {
-            return Written.TOO_OLD;
-        }
-        final boolean isTombstone = (flags & ReplicaRequest.FLAG_TOMBSTONE) != 0;
-        final boolean isNewer = order > 0 && !purged.contains(key, request);
-        if (isNewer && (!key.hasRecord() || request.valueLength() > key.valueLength()) && segment.isFull()) {
+    /** This engine ignores {@link #FLAG_REDATE}, as it may, and takes a purge however late it is. */
+    private static int heededFlagsOf(final ReplicaRequest request) {
+        final int flags = request.flags() & ~FLAG_REDATE;
+        return (flags & ReplicaRequest.FLAG_PURGE) == 0 ? flags : flags & ~FLAG_IF_HELD;
+    }
+
+    private Written replace(
+            final Segment segment, final Lookup key, final ReplicaRequest request, final NodeReply reply) {
+        if ((!key.hasRecord() || request.valueLength() > key.valueLength()) && segment.isFull()) {
             return Written.SPLIT_FIRST;
         }
-        reply.setPrevious(held, key.timestamp(), key.writerId());
-        setValue(segment, key, (flags & ReplicaRequest.FLAG_WANT_PREVIOUS) != 0, reply);
-        if (!isNewer) {
-            setHeld(key, order == 0 ? ReplicaReply.EQUAL : ReplicaReply.KEPT_NEWER, reply);
-            return Written.DONE;
-        }
+        setPrevious(segment, key, request, reply);
         reply.setHeld(ReplicaReply.STORED, request.timestamp(), request.writerId());
+        final boolean isTombstone = (request.flags() & ReplicaRequest.FLAG_TOMBSTONE) != 0;
         return put(segment, key, isTombstone ? ReplicaReply.TOMBSTONE : ReplicaReply.VALUE, request, reply.reserve());
+    }
+
+    private static Written keep(
+            final Segment segment,
+            final int result,
+            final Lookup key,
+            final ReplicaRequest request,
+            final NodeReply reply) {
+        if ((request.flags() & FLAG_FORGET) == 0) {
+            setPrevious(segment, key, request, reply);
+        }
+        setHeld(key, result, reply);
+        return Written.DONE;
+    }
+
+    private static void setPrevious(
+            final Segment segment, final Lookup key, final ReplicaRequest request, final NodeReply reply) {
+        reply.setPrevious(key.state(), key.timestamp(), key.writerId());
+        setValue(segment, key, (request.flags() & ReplicaRequest.FLAG_WANT_PREVIOUS) != 0, reply);
+    }
+
+    private Written forget(
+            final Segment segment, final Lookup key, final ReplicaRequest request, final NodeReply reply) {
+        final int held = key.state();
+        capacity.add(-1, -(bytesOf(request, key.valueLength()) + purged.forget(key)));
+        segment.remove(key);
+        capacity.countTombstones(held, ReplicaReply.ABSENT);
+        updateTree(key, ReplicaReply.ABSENT, request);
+        reply.setHeld(ReplicaReply.STORED, 0, 0);
+        return Written.DONE;
     }
 
     /** Purges a version, and makes sure that it is never accepted again. */

@@ -6,11 +6,11 @@ import io.quorate.node.Reserve;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.SyncMode;
 import io.quorate.node.internal.ReplyBatch;
+import io.quorate.node.internal.WriteOutcome;
 import io.quorate.ring.internal.AtomicNames;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.version.Versions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -36,6 +36,7 @@ final class Committer implements Runnable {
     private static final int SPINS_PER_CHECK = 256;
 
     private static final int MAX_CHECKS = 32;
+    private static final int NO_FLAGS = 0;
 
     /** Of the heap, for the previous values of one commit: half of what the event loops take over at a time. */
     private static final int PREVIOUS_SHARE = 16;
@@ -436,7 +437,6 @@ final class Committer implements Runnable {
     /** Decides what becomes of a store, and fills its reply. Returns how many keys it adds: 1, 0 or -1. */
     private int decide(final StoreBatch batch, final int store) throws RocksDBException {
         final NodeReply reply = batch.reply(store);
-        final boolean isDrop = (batch.requestFlags(store) & StorageEngine.FLAG_FORGET) != 0;
         final int slot = changed.slotOf(batch, store);
         final int changedBy = changed.storeIn(slot);
         final StoredRecord held;
@@ -448,21 +448,20 @@ final class Committer implements Runnable {
             reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_NODE_FAULT, damages.tell(e));
             return 0;
         }
-        if (isDrop) {
+        final WriteOutcome outcome = outcomeOf(batch.requestFlags(store), batch.record(store, sent), held);
+        if (outcome == WriteOutcome.FORGET) {
             return drop(batch, store, slot, held, reply);
         }
-        final StoredRecord asked = batch.record(store, sent);
-        final boolean isRedating = (batch.requestFlags(store) & StorageEngine.FLAG_REDATE) != 0
-                && held.isThere()
-                && asked.writerId() == held.writerId();
-        final int order = isRedating ? 1 : compare(asked, held);
-        if (StorageEngine.refusesLateValue(batch.requestFlags(store), held.state(), order > 0)) {
+        if (outcome == WriteOutcome.TOO_LATE) {
             batch.takeReply(store);
             refuse(reply, ReplicaListener.CODE_OVERLOADED, StorageEngine.MAY_BE_DELETED);
             return 0;
         }
         final boolean isNewKey = !held.isThere();
-        if (!replaces(batch, store, held, order, reply)) {
+        final boolean changes = outcome == WriteOutcome.PURGE_HELD || outcome == WriteOutcome.PURGE_OTHER
+                ? purges(batch, store, held, outcome == WriteOutcome.PURGE_HELD, reply)
+                : replaces(batch, store, held, outcome, reply);
+        if (!changes) {
             return 0;
         }
         final StoredRecord next = batch.record(store, sent);
@@ -491,7 +490,7 @@ final class Committer implements Runnable {
         final StoredRecord cached = cache.find(batch, store);
         // A store that writes nothing is acknowledged for the copy on disk, so that must still be readable.
         final StoredRecord asked = batch.record(store, sent);
-        if (cached != null && compare(asked, cached) > 0 && !cached.isPurged(asked.timestamp(), asked.writerId())) {
+        if (cached != null && outcomeOf(NO_FLAGS, asked, cached) == WriteOutcome.REPLACE) {
             return cached;
         }
         readAhead.beginLookup();
@@ -500,23 +499,22 @@ final class Committer implements Runnable {
         return found;
     }
 
-    /** Compares the version of a request with the one held. An absent key ranks below every version. */
-    private static int compare(final StoredRecord request, final StoredRecord held) {
-        return held.state() == ReplicaReply.ABSENT
-                ? 1
-                : Versions.compare(request.timestamp(), request.writerId(), held.timestamp(), held.writerId());
+    private static WriteOutcome outcomeOf(final int flags, final StoredRecord asked, final StoredRecord held) {
+        final long timestamp = asked.timestamp();
+        final long writerId = asked.writerId();
+        return WriteOutcome.of(
+                flags,
+                timestamp,
+                writerId,
+                held.isPurged(timestamp, writerId),
+                held.state(),
+                held.timestamp(),
+                held.writerId());
     }
 
     private int drop(
             final StoreBatch batch, final int store, final int slot, final StoredRecord held, final NodeReply reply)
             throws RocksDBException {
-        final StoredRecord request = batch.record(store, sent);
-        if (held.state() == ReplicaReply.ABSENT
-                || held.timestamp() != request.timestamp()
-                || held.writerId() != request.writerId()) {
-            reply.setHeld(ReplicaReply.KEPT_NEWER, held.timestamp(), held.writerId());
-            return 0;
-        }
         if (!takeRoom(batch, store, 0, Reserve.ALL)) {
             return 0;
         }
@@ -528,46 +526,65 @@ final class Committer implements Runnable {
         return -1;
     }
 
-    /** Whether a store changes what its key holds. Its record in the batch is the new one then. */
-    private boolean replaces(
-            final StoreBatch batch, final int store, final StoredRecord held, final int order, final NodeReply reply) {
+    /** Whether a purge changes the record of its key. Its record in the batch is the new one then. */
+    private boolean purges(
+            final StoreBatch batch,
+            final int store,
+            final StoredRecord held,
+            final boolean dropsHeld,
+            final NodeReply reply) {
         final StoredRecord request = batch.record(store, sent);
         final long timestamp = request.timestamp();
         final long writerId = request.writerId();
         final boolean isPurged = held.isPurged(timestamp, writerId);
-        if ((batch.requestFlags(store) & ReplicaRequest.FLAG_PURGE) != 0) {
-            final boolean dropsHeld = order == 0;
-            final boolean isEmpty = dropsHeld || held.state() == ReplicaReply.ABSENT;
-            reply.setHeld(ReplicaReply.STORED, isEmpty ? 0 : held.timestamp(), isEmpty ? 0 : held.writerId());
-            if (isPurged && !dropsHeld) {
-                return false;
-            }
-            if (!isEmpty && !batch.admitsCopy(held.valueLength())) {
-                batch.takeReply(store);
-                refuse(reply, ReplicaListener.CODE_OVERLOADED, "too many purges of large values wait for the disk");
-                return false;
-            }
-            final byte flags = isEmpty ? StoredRecord.NO_VERSION : held.flags();
-            batch.replaceRecord(
-                    store, held, (byte) (flags | StoredRecord.PURGED_VERSIONS), held, !isPurged, timestamp, writerId);
-            return true;
-        }
-        reply.setPrevious(held.state(), held.timestamp(), held.writerId());
-        if (held.state() == ReplicaReply.VALUE
-                && (batch.requestFlags(store) & ReplicaRequest.FLAG_WANT_PREVIOUS) != 0) {
-            reply.setValue(held.bytes(), held.valueAt(), held.valueLength());
-            previousBytes += held.valueLength();
-        }
-        if (order <= 0 || isPurged) {
-            reply.setHeld(order == 0 ? ReplicaReply.EQUAL : ReplicaReply.KEPT_NEWER, held.timestamp(), held.writerId());
+        final boolean isEmpty = dropsHeld || held.state() == ReplicaReply.ABSENT;
+        reply.setHeld(ReplicaReply.STORED, isEmpty ? 0 : held.timestamp(), isEmpty ? 0 : held.writerId());
+        if (isPurged && !dropsHeld) {
             return false;
         }
-        reply.setHeld(ReplicaReply.STORED, timestamp, writerId);
+        if (!isEmpty && !batch.admitsCopy(held.valueLength())) {
+            batch.takeReply(store);
+            refuse(reply, ReplicaListener.CODE_OVERLOADED, "too many purges of large values wait for the disk");
+            return false;
+        }
+        final byte flags = isEmpty ? StoredRecord.NO_VERSION : held.flags();
+        batch.replaceRecord(
+                store, held, (byte) (flags | StoredRecord.PURGED_VERSIONS), held, !isPurged, timestamp, writerId);
+        return true;
+    }
+
+    /** Whether a store changes what its key holds. Its record in the batch is the new one then. */
+    private boolean replaces(
+            final StoreBatch batch,
+            final int store,
+            final StoredRecord held,
+            final WriteOutcome outcome,
+            final NodeReply reply) {
+        if ((batch.requestFlags(store) & StorageEngine.FLAG_FORGET) == 0) {
+            setPrevious(batch.requestFlags(store), held, reply);
+        }
+        if (outcome != WriteOutcome.REPLACE) {
+            reply.setHeld(
+                    outcome == WriteOutcome.EQUAL ? ReplicaReply.EQUAL : ReplicaReply.KEPT_NEWER,
+                    held.timestamp(),
+                    held.writerId());
+            return false;
+        }
+        final StoredRecord request = batch.record(store, sent);
+        reply.setHeld(ReplicaReply.STORED, request.timestamp(), request.writerId());
         if (held.purgedCount() > 0) {
             final byte flags = (byte) (request.flags() | StoredRecord.PURGED_VERSIONS);
             batch.replaceRecord(store, request, flags, held, false, 0, 0);
         }
         return true;
+    }
+
+    private void setPrevious(final int flags, final StoredRecord held, final NodeReply reply) {
+        reply.setPrevious(held.state(), held.timestamp(), held.writerId());
+        if (held.state() == ReplicaReply.VALUE && (flags & ReplicaRequest.FLAG_WANT_PREVIOUS) != 0) {
+            reply.setValue(held.bytes(), held.valueAt(), held.valueLength());
+            previousBytes += held.valueLength();
+        }
     }
 
     private void fail(final Throwable cause) {
