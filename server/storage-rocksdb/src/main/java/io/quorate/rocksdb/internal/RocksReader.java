@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -24,8 +25,10 @@ final class RocksReader implements StoreReader {
     private final StoreFolder folder;
     /** Null if nothing can be read. */
     private final @Nullable Database database;
+
+    private final List<String> losses;
     /** Null if the caller closes folder and database. */
-    private final @Nullable StoreProof proof;
+    private final @Nullable Verdict verdict;
 
     private final StoreLabel label;
     private final StoredRecord record = new StoredRecord();
@@ -35,23 +38,29 @@ final class RocksReader implements StoreReader {
     /** All tokens below it have been read. */
     private long token;
 
-    private RocksReader(final StoreFolder folder, final @Nullable Database database, final @Nullable StoreProof proof) {
+    private RocksReader(
+            final StoreFolder folder,
+            final @Nullable Database database,
+            final List<String> losses,
+            final @Nullable Verdict verdict) {
         this.folder = folder;
         this.database = database;
-        this.proof = proof;
+        this.losses = losses;
+        this.verdict = verdict;
         this.label = StoreLabels.of(folder.path(), folder.identity());
     }
 
     /** Reads whatever a store has left, also one that no node would start from. */
     static RocksReader open(final Path path) throws IOException {
         final StoreFolder folder = StoreFolder.openUnused(path);
-        StoreProof proof = null;
+        Verdict verdict = null;
         try {
-            proof = folder.prove(MEMORY_BYTES);
-            return new RocksReader(folder, proof.salvage(), proof);
+            verdict = folder.prove(MEMORY_BYTES);
+            final Salvage salvage = Salvage.of(verdict);
+            return new RocksReader(folder, salvage.database(), salvage.losses(), verdict);
         } catch (final IOException | RuntimeException e) {
-            if (proof != null) {
-                proof.close();
+            if (verdict != null) {
+                verdict.close();
             }
             folder.close();
             throw e;
@@ -60,7 +69,7 @@ final class RocksReader implements StoreReader {
 
     /** Reads a folder that the caller has opened. The caller closes folder and database, after this reader. */
     static RocksReader of(final StoreFolder folder, final Database database) {
-        return new RocksReader(folder, database, null);
+        return new RocksReader(folder, database, List.of(), null);
     }
 
     /** The token under which the last record is stored. */
@@ -76,9 +85,7 @@ final class RocksReader implements StoreReader {
     @Override
     public void seek(final byte[] start, final DamageListener newListener) {
         listener = newListener;
-        if (proof != null) {
-            proof.losses().forEach(loss -> listener.onDamage(0, LAST_TOKEN, loss));
-        }
+        losses.forEach(loss -> listener.onDamage(0, LAST_TOKEN, loss));
         if (database != null) {
             moveTo(start.length < Long.BYTES ? Arrays.copyOf(start, Long.BYTES) : start);
         }
@@ -198,9 +205,9 @@ final class RocksReader implements StoreReader {
     @Override
     public void close() {
         closeIterator();
-        if (proof != null) {
+        if (verdict != null) {
             try (folder) {
-                proof.close();
+                verdict.close();
             }
         }
     }

@@ -100,8 +100,8 @@ final class StoreBackup {
         final StoreIdentity identity = folder.identity();
         requirePossible(folder.path(), identity, target);
         final long sequence;
-        try (StoreProof proof = folder.prove(DiskOptions.DEFAULT_MEMORY_BYTES)) {
-            sequence = proof.requireWhole().sequence();
+        try (Verdict verdict = folder.prove(DiskOptions.DEFAULT_MEMORY_BYTES)) {
+            sequence = verdict.requireWhole().sequence();
         }
         fill(target, () -> {
             copyFiles(folder.database(), target);

@@ -25,23 +25,24 @@ final class StoreCheck {
 
     /** {@return the number of keys that are whole} */
     long run() throws IOException {
-        try (StoreProof proof = folder.prove(DiskOptions.DEFAULT_MEMORY_BYTES)) {
-            proof.losses().forEach(problems);
+        try (Verdict verdict = folder.prove(DiskOptions.DEFAULT_MEMORY_BYTES)) {
+            final Inspection inspection = verdict.inspection();
+            verdict.losses().forEach(problems);
             // File by file, since a scan ends at the first damaged one.
-            proof.verifyTables(true).forEach(problems);
-            final String unreadSummary = proof.unreadSummary();
-            final Database database = proof.database();
+            inspection.verify(verdict.presentTables(), true).values().forEach(problems);
+            final String unreadSummary = verdict.unreadSummary();
+            final Database database = inspection.database();
             if (unreadSummary != null) {
                 problems.accept(unreadSummary);
             } else if (database != null) {
-                checkRecords(proof, database);
+                checkRecords(verdict, database);
             }
-            proof.requireNoFailedRead();
+            inspection.requireNoFailedRead();
         }
         return keys;
     }
 
-    private void checkRecords(final StoreProof proof, final Database database) throws IOException {
+    private void checkRecords(final Verdict verdict, final Database database) throws IOException {
         final StoredRecord record = new StoredRecord();
         try (RocksIterator at = database.db().newIterator(database.uncached())) {
             for (at.seek(new byte[Long.BYTES]); at.isValid(); at.next()) {
@@ -55,10 +56,11 @@ final class StoreCheck {
             }
             at.status();
         } catch (final RocksDBException e) {
-            problems.accept("the keys behind the " + keys + " read cannot be read: " + proof.damageIn(e));
+            problems.accept("the keys behind the " + keys + " read cannot be read: "
+                    + verdict.inspection().damageIn(e));
         }
-        if (!isDamaged && keys != proof.keyCount()) {
-            problems.accept("there are " + keys + " keys, but " + proof.keyCount() + " were counted");
+        if (!isDamaged && keys != verdict.keyCount()) {
+            problems.accept("there are " + keys + " keys, but " + verdict.keyCount() + " were counted");
         }
     }
 }

@@ -169,9 +169,9 @@ final class StoreFolder implements AutoCloseable {
             deleteAll(database);
             OwnerOnly.createFolder(database);
         } else {
-            try (StoreProof proof = prove(options.memoryBytes())) {
-                deadReservedKeys = ReservedKeys.requireDeleted(this, proof.requireWhole(), config);
-                proof.mendTornEnds();
+            try (Verdict verdict = prove(options.memoryBytes())) {
+                deadReservedKeys = ReservedKeys.requireDeleted(this, verdict.requireWhole(), config);
+                verdict.tornEnds().mend();
             }
             // RocksDB numbers its first write by what it finds, which a power loss must not take back after that.
             new LogSync(database).run();
@@ -190,8 +190,8 @@ final class StoreFolder implements AutoCloseable {
     }
 
     /** Changes nothing, whereas RocksDB deletes and replaces files as it opens. */
-    StoreProof prove(final long memoryBytes) throws IOException {
-        return StoreProof.of(path, identity, memoryBytes);
+    Verdict prove(final long memoryBytes) throws IOException {
+        return StoreProof.verdictOn(new Inspection(path, database(), memoryBytes), identity);
     }
 
     /**

@@ -5,10 +5,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -27,47 +24,58 @@ import org.rocksdb.RocksDBException;
  * <p>So a manifest whose last edit a crash has torn passes, since RocksDB deletes a file only after the edit that replaces it is synced. Damage
  * inside a table file is found by its checksums, when it is read.
  */
-final class StoreProof implements AutoCloseable {
-    private final Path folder;
+final class StoreProof {
+    private final Inspection inspection;
     private final Path files;
     private final StoreIdentity identity;
-    private final long memoryBytes;
     private final List<String> losses = new ArrayList<>();
-    private final Set<TableFile> lostTables = new LinkedHashSet<>();
+    private final List<TableFile> presentTables = new ArrayList<>();
+    private final List<TableFile> lostTables = new ArrayList<>();
     private final List<Path> logsWithRecycledFragments = new ArrayList<>();
 
-    private List<TableFile> tables = List.of();
-    private @Nullable Manifest manifest;
-    private @Nullable DatabaseView view;
-    private @Nullable Database database;
     private @Nullable String unreadSummary;
-    private @Nullable RocksDBException failedRead;
     private long keyCount;
 
-    private StoreProof(final Path folder, final StoreIdentity identity, final long memoryBytes) {
-        this.folder = folder;
-        this.files = folder.resolve(StoreFolder.DATABASE);
+    private StoreProof(final Inspection inspection, final StoreIdentity identity) {
+        this.inspection = inspection;
+        this.files = inspection.files();
         this.identity = identity;
-        this.memoryBytes = memoryBytes;
     }
 
-    /** @throws IOException only for faults of the environment, which leave open whether the store is whole */
-    static StoreProof of(final Path folder, final StoreIdentity identity, final long memoryBytes) throws IOException {
-        final StoreProof proof = new StoreProof(folder, identity, memoryBytes);
+    /**
+     * Takes the inspection over: the verdict closes it, or else this call.
+     *
+     * @throws IOException only for faults of the environment, which leave open whether the store is whole
+     */
+    static Verdict verdictOn(final Inspection inspection, final StoreIdentity identity) throws IOException {
+        final StoreProof proof = new StoreProof(inspection, identity);
         boolean ok = false;
         try {
             proof.run();
             ok = true;
-            return proof;
+            return proof.verdict();
         } catch (final StoreRefusedException e) {
             throw e;
         } catch (final IOException e) {
-            throw e.getCause() instanceof RocksDBException ? e : StoreErrors.cannotReach(folder, e.toString(), e);
+            throw e.getCause() instanceof RocksDBException
+                    ? e
+                    : StoreErrors.cannotReach(inspection.folder(), e.toString(), e);
         } finally {
             if (!ok) {
-                proof.close();
+                inspection.close();
             }
         }
+    }
+
+    private Verdict verdict() {
+        return new Verdict(
+                inspection,
+                List.copyOf(losses),
+                List.copyOf(presentTables),
+                List.copyOf(lostTables),
+                unreadSummary,
+                keyCount,
+                new TornEnds(inspection.replacedManifest(), List.copyOf(logsWithRecycledFragments)));
     }
 
     private void run() throws IOException {
@@ -75,7 +83,7 @@ final class StoreProof implements AutoCloseable {
         if (found == null) {
             return;
         }
-        manifest = found;
+        inspection.follow(found);
         try {
             // First, since RocksDB takes a folder that it may not list for one that is gone.
             final List<Path> logs = LogSync.logsOf(files);
@@ -87,10 +95,10 @@ final class StoreProof implements AutoCloseable {
             checkLogs(neededLogs, catalog, found);
             hideRecycledFragments(neededLogs);
             if (lostTables.isEmpty()) {
-                checkProgress(open());
+                checkProgress(inspection.open());
             }
         } catch (final RocksDBException e) {
-            losses.add("the database cannot be opened: " + damageIn(e));
+            losses.add("the database cannot be opened: " + inspection.damageIn(e));
         }
         if (!losses.isEmpty() && !found.isWhole()) {
             losses.add(0, found.file() + " is damaged at byte " + found.damagedAt());
@@ -120,14 +128,15 @@ final class StoreProof implements AutoCloseable {
                 }
             }
         }
-        return Catalog.read(view().path());
+        return Catalog.read(inspection.view().path());
     }
 
     private void checkTables(final Catalog catalog) throws IOException {
-        tables = catalog.tables();
-        for (final TableFile table : tables) {
+        for (final TableFile table : catalog.tables()) {
             final String loss = table.lossIn(files);
-            if (loss != null) {
+            if (loss == null) {
+                presentTables.add(table);
+            } else {
                 lostTables.add(table);
                 losses.add(loss);
             }
@@ -160,7 +169,7 @@ final class StoreProof implements AutoCloseable {
         for (final Path log : logs) {
             if (RecycledFragments.areIn(log)) {
                 logsWithRecycledFragments.add(log);
-                RecycledFragments.replaceTypesIn(view().copyOf(log));
+                RecycledFragments.replaceTypesIn(inspection.view().copyOf(log));
             }
         }
     }
@@ -172,7 +181,7 @@ final class StoreProof implements AutoCloseable {
             boots = summary.bootCount();
             keyCount = summary.keyCount();
         } catch (final RocksDBException e) {
-            unreadSummary = damageIn(e);
+            unreadSummary = inspection.damageIn(e);
         } catch (final DamagedRecordException e) {
             unreadSummary = "the record " + e.getMessage();
         }
@@ -182,130 +191,6 @@ final class StoreProof implements AutoCloseable {
         } else if (opened.sequence() < identity.progress().sequence()) {
             losses.add(files + " ends with change " + opened.sequence() + ", but had reached change "
                     + identity.progress().sequence() + ", so its newest log or table file is lost");
-        }
-    }
-
-    /** {@return why keys may be missing or out of date anywhere in the store} */
-    List<String> losses() {
-        return losses;
-    }
-
-    /** {@return why the record that counts keys and starts cannot be read, without which no node starts; null if it can} */
-    @Nullable
-    String unreadSummary() {
-        return unreadSummary;
-    }
-
-    /** {@return how many keys the database has counted} */
-    long keyCount() {
-        return keyCount;
-    }
-
-    /** {@return the database, open for reading; null if it cannot be opened} */
-    @Nullable
-    Database database() {
-        return database;
-    }
-
-    /** Refuses a store that no node may start from. Returns its database, open for reading. */
-    Database requireWhole() throws IOException {
-        requireNoFailedRead();
-        final String problem = losses.isEmpty() ? unreadSummary : losses.get(0);
-        if (problem != null) {
-            throw StoreErrors.damaged(folder, problem, null);
-        }
-        return Objects.requireNonNull(database, "a database that does not open is a loss");
-    }
-
-    /** What a disk has failed to read is lost to a restore. But the fault may pass, so it is no verdict on the store. */
-    void requireNoFailedRead() throws IOException {
-        if (failedRead != null) {
-            throw StoreErrors.cannotUse(folder, failedRead);
-        }
-    }
-
-    /** Mends the torn ends of manifest and logs that RocksDB would not open. The only change that is made here, and only to a whole store. */
-    void mendTornEnds() throws IOException {
-        requireWhole();
-        if (view != null && manifest != null) {
-            manifest.cutOffDamage(manifest.file());
-        }
-        for (final Path log : logsWithRecycledFragments) {
-            RecycledFragments.replaceTypesIn(log);
-        }
-    }
-
-    /** Verifies the table files that are there, as {@link TableFile#verify} does. Returns a line for each damaged one, which then counts as lost. */
-    List<String> verifyTables(final boolean readsBlocks) throws IOException {
-        final List<String> problems = new ArrayList<>();
-        for (final TableFile table : tables) {
-            try {
-                if (!lostTables.contains(table)) {
-                    table.verify(source(), readsBlocks);
-                }
-            } catch (final RocksDBException e) {
-                problems.add(files.resolve(table.name()) + ": " + damageIn(e));
-                lostTables.add(table);
-            }
-        }
-        return problems;
-    }
-
-    /** Opens what is left of the database: all but the table files that cannot be opened. Null if nothing is. */
-    @Nullable
-    Database salvage() throws IOException {
-        losses.addAll(verifyTables(false));
-        if (!lostTables.isEmpty()) {
-            closeDatabase();
-            view().leaveOut(lostTables);
-            try {
-                open();
-            } catch (final RocksDBException e) {
-                losses.add("the rest of the database cannot be opened: " + damageIn(e));
-            }
-        }
-        return database;
-    }
-
-    private Database open() throws IOException, RocksDBException {
-        final Database opened = Database.open(source(), Database.Access.READ_ONLY, memoryBytes);
-        database = opened;
-        return opened;
-    }
-
-    private DatabaseView view() throws IOException {
-        if (view == null) {
-            view = DatabaseView.of(files, Objects.requireNonNull(manifest, "only a manifest names files"));
-        }
-        return view;
-    }
-
-    private Path source() {
-        return view == null ? files : view.path();
-    }
-
-    /** RocksDB's words for damage, with the paths that the user knows. Throws for a fault of the environment, except a failed read. */
-    String damageIn(final RocksDBException e) throws IOException {
-        if (StoreErrors.isFailedRead(e)) {
-            failedRead = e;
-        } else if (StoreErrors.isOfEnvironment(e)) {
-            throw StoreErrors.cannotUse(folder, e);
-        }
-        return String.valueOf(e.getMessage()).replace(source().toString(), files.toString());
-    }
-
-    private void closeDatabase() {
-        if (database != null) {
-            database.close();
-            database = null;
-        }
-    }
-
-    @Override
-    public void close() {
-        closeDatabase();
-        if (view != null) {
-            view.close();
         }
     }
 }
