@@ -88,7 +88,7 @@ final class Database implements AutoCloseable {
         logs = new LogSync(folder);
         compacts = access != Access.OPEN_DAMAGED;
         this.memoryBytes = memoryBytes;
-        sizes = FileSizes.of(freeBytes, DiskSpace.reserveBytes(freeBytes, memoryBytes));
+        sizes = FileSizes.of(freeBytes, DiskReserve.bytesFor(freeBytes, memoryBytes));
         // Until the CompactionGuard has seen the files. By then the log has a write, without which a StoreProof could
         // not tell the torn edit of a compaction from that of a flush.
         isHeld = access == Access.OPEN || !sizes.isAmple();
@@ -312,7 +312,7 @@ final class Database implements AutoCloseable {
                 throw new IOException("each of " + COPY_TRIES + " copies to " + target
                         + " had a damaged log: check the store with 'quorate node check'");
             }
-            StoreFolder.deleteAll(target);
+            Folders.deleteAll(target);
         }
     }
 

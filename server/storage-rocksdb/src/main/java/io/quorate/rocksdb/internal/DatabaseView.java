@@ -90,7 +90,7 @@ final class DatabaseView implements AutoCloseable {
     @Override
     public void close() {
         try {
-            StoreFolder.deleteAll(path);
+            Folders.deleteAll(path);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

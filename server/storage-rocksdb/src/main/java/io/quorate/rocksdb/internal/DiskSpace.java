@@ -19,12 +19,6 @@ import org.slf4j.LoggerFactory;
 final class DiskSpace {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
     private static final long MIB = 1 << 20;
-    private static final long SMALLEST_RESERVE_BYTES = 32 * MIB;
-
-    /** Files have their largest size from here on, so compactions need no more. */
-    private static final long AMPLE_RESERVE_BYTES = 1L << 30;
-
-    private static final int RESERVE_SHARE = 16;
 
     /** More than any disk has, and still safe to add to. */
     private static final long UNLIMITED_BYTES = 1L << 60;
@@ -78,13 +72,6 @@ final class DiskSpace {
         }
     }
 
-    /** The reserve of a store that could grow to this size. */
-    static long reserveBytes(final long capacityBytes, final long memoryBytes) {
-        return Math.max(
-                Math.max(SMALLEST_RESERVE_BYTES, memoryBytes / 4),
-                Math.min(AMPLE_RESERVE_BYTES, capacityBytes / RESERVE_SHARE));
-    }
-
     /** The database must be open. */
     synchronized SpaceReading measure() {
         final long written = writtenBytes.get();
@@ -92,7 +79,7 @@ final class DiskSpace {
         final long files = database.fileBytes();
         final long free = freeBytes.getAsLong();
         final long used = files + buffer;
-        final long reserve = reserveBytes(used + free, memoryBytes);
+        final long reserve = DiskReserve.bytesFor(used + free, memoryBytes);
         final long live = database.liveFileBytes() + buffer;
         borrowsFromBytes = free >= reserve / 2 ? live : Math.min(borrowsFromBytes, live);
         final SpaceReading reading = new SpaceReading(files, buffer, free, reserve, live - borrowsFromBytes);

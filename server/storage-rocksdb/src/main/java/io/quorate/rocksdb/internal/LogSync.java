@@ -55,7 +55,7 @@ final class LogSync {
                 continue;
             }
             if (!log.equals(newest)) {
-                StoreIdentity.sync(database);
+                Folders.sync(database);
                 newest = log;
             }
         }

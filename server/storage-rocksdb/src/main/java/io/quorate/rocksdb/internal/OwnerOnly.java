@@ -32,7 +32,7 @@ final class OwnerOnly {
     static void createInExisting(final Path parent, final Path folder) throws IOException {
         Files.createDirectory(folder);
         restrict(folder, "rwx------");
-        StoreIdentity.sync(parent);
+        Folders.sync(parent);
     }
 
     /** Creates a folder and those above it, and syncs their names. */
@@ -41,7 +41,7 @@ final class OwnerOnly {
         if (parent != null && !Files.exists(folder)) {
             create(parent);
             Files.createDirectories(folder);
-            StoreIdentity.sync(parent);
+            Folders.sync(parent);
         }
     }
 

@@ -17,6 +17,13 @@ final class ReadAhead {
     /** Half as many as gets may have. */
     static final int THREADS = MissQueue.MAX_READERS / 2;
 
+    /** The keys that will be looked up, in their order. */
+    interface Batch {
+        int count();
+
+        byte[] copyOfPlace(int store);
+    }
+
     private final DiskPace pace;
     private final Executor readers;
     private final Consumer<byte[]> read;
@@ -37,7 +44,7 @@ final class ReadAhead {
         beganNs = pace.beginLookup();
     }
 
-    void endLookup(final StoreBatch batch, final int store) {
+    void endLookup(final Batch batch, final int store) {
         pace.endLookup(beganNs);
         if (!hasBegun && pace.isSlow()) {
             hasBegun = true;

@@ -88,7 +88,7 @@ final class StoreBackup {
                     identity.writeCopy(target, facts, OptionalLong.of(timeMs), sequence);
                     return;
                 }
-                StoreFolder.deleteAll(target.resolve(StoreFolder.DATABASE));
+                Folders.deleteAll(target.resolve(StoreFolder.DATABASE));
             }
             throw new StoreRefusedException("the ring of " + folder.path() + " has changed during each of " + TRIES
                     + " copies: repeat the backup when the members no longer change");
@@ -125,7 +125,7 @@ final class StoreBackup {
             step.run();
         } catch (final IOException | RuntimeException e) {
             try {
-                StoreFolder.deleteAll(target);
+                Folders.deleteAll(target);
             } catch (final IOException also) {
                 e.addSuppressed(also);
             }
@@ -154,7 +154,7 @@ final class StoreBackup {
                 }
             }
         }
-        StoreIdentity.sync(copy);
+        Folders.sync(copy);
     }
 
     private static void copyFile(final Path file, final Path copy, final UserPrincipal owner) throws IOException {

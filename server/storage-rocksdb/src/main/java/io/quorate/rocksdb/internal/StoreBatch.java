@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Threads.</b> One owner at a time: whoever holds the {@link Committer}'s lock while it fills, then the committer.
  */
-final class StoreBatch {
+final class StoreBatch implements ReadAhead.Batch {
     private static final Logger LOG = LoggerFactory.getLogger(StoreBatch.class);
 
     /** The most stores of a batch. */
@@ -64,7 +64,8 @@ final class StoreBatch {
         this.records = bytes.duplicate();
     }
 
-    int count() {
+    @Override
+    public int count() {
         return count;
     }
 
@@ -155,7 +156,8 @@ final class StoreBatch {
         return token(store) == token(other) && place(places, store).equals(place(records, other));
     }
 
-    byte[] copyOfPlace(final int store) {
+    @Override
+    public byte[] copyOfPlace(final int store) {
         final byte[] copy = new byte[fields[store * FIELDS + PLACE_LENGTH]];
         bytes.get(fields[store * FIELDS + PLACE_AT], copy);
         return copy;

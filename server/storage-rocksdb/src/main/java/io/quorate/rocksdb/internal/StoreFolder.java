@@ -9,7 +9,6 @@ import io.quorate.time.Env;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -166,7 +165,7 @@ final class StoreFolder implements AutoCloseable {
         final Path database = path.resolve(DATABASE);
         if (isNew) {
             // A first start that was killed may have left a part; no node has served it.
-            deleteAll(database);
+            Folders.deleteAll(database);
             OwnerOnly.createFolder(database);
         } else {
             try (Verdict verdict = prove(options.memoryBytes())) {
@@ -240,17 +239,6 @@ final class StoreFolder implements AutoCloseable {
     public void close() {
         if (lock != null) {
             lock.close();
-        }
-    }
-
-    static void deleteAll(final Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 

@@ -55,8 +55,6 @@ final class StoreIdentity implements StoreFacts {
 
     private static final String CHECKSUM = "checksum=";
     private static final Pattern FACT_NAME = Pattern.compile("[A-Za-z0-9.-]{1,100}");
-    private static final boolean CAN_SYNC_FOLDERS =
-            !System.getProperty("os.name", "").startsWith("Windows");
 
     private final Path folder;
     private final @Nullable UUID store;
@@ -309,16 +307,7 @@ final class StoreIdentity implements StoreFacts {
             file.force(true);
         }
         Files.move(next, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        sync(folder);
-    }
-
-    /** Makes the names in a folder durable. */
-    static void sync(final Path folder) throws IOException {
-        if (CAN_SYNC_FOLDERS) {
-            try (FileChannel names = FileChannel.open(folder)) {
-                names.force(true);
-            }
-        }
+        Folders.sync(folder);
     }
 
     private synchronized String line(final String key) {

@@ -45,7 +45,7 @@ class LostFolderTest {
         try (Stores store = Stores.open(data, syncs ? SyncMode.ALWAYS : SyncMode.NONE)) {
             store.store("k", "v", 1);
 
-            StoreFolder.deleteAll(data.resolve(part));
+            Folders.deleteAll(data.resolve(part));
 
             assertStops(store, data + " was deleted, moved or unmounted: put the directory back");
         }

@@ -221,7 +221,7 @@ class StoreProofTest {
                 assertFalse(losses.isEmpty(), what);
             }
         }
-        StoreFolder.deleteAll(harmed);
+        Folders.deleteAll(harmed);
     }
 
     private static Map<String, String> salvage(final Path folder, final List<String> losses) throws IOException {
