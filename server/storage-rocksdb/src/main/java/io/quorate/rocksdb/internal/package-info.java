@@ -1,4 +1,4 @@
-/** A storage engine on RocksDB, for nodes that keep their data. */
+/** A storage engine on RocksDB, for nodes that keep their data. {@code RocksEngine} assembles it from the packages below. */
 @NullMarked
 package io.quorate.rocksdb.internal;
 

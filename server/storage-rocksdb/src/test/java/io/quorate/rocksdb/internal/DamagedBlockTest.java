@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.RingPlace;
 import io.quorate.node.internal.StoreReader;
 import io.quorate.node.internal.message.PeerEntry;
+import io.quorate.rocksdb.internal.database.DamageMark;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.TestReply;

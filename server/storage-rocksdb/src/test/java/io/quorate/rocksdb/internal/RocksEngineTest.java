@@ -15,6 +15,7 @@ import io.quorate.node.internal.ClockResetStep;
 import io.quorate.node.internal.StoreRefusedException;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.rocksdb.internal.read.RecordCache;
 import io.quorate.testkit.ForwardingEngine;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.Poll;
@@ -50,7 +51,7 @@ class RocksEngineTest {
         store.store("k", "v", 1);
         store.close();
 
-        store.engine.syncNow();
+        ((RocksEngine) store.engine).syncNow();
 
         try (Stores again = Stores.open(data)) {
             assertEquals("v", again.read("k"));

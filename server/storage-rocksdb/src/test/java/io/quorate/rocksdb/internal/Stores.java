@@ -7,11 +7,15 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
+import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
 import io.quorate.node.internal.Nodes;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.rocksdb.internal.database.Database;
+import io.quorate.rocksdb.internal.database.WriteAheadLog;
+import io.quorate.rocksdb.internal.space.DiskSpace;
 import io.quorate.testkit.FakeEnv;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.Poll;
@@ -38,13 +42,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node on a folder of the disk, and what can happen to that folder. */
-final class Stores implements AutoCloseable {
-    static final NodeConfig CONFIG = NodeConfig.of("a:1", List.of(NodeDescriptor.of("a:1"), NodeDescriptor.of("b:1")));
+public final class Stores implements AutoCloseable {
+    public static final NodeConfig CONFIG =
+            NodeConfig.of("a:1", List.of(NodeDescriptor.of("a:1"), NodeDescriptor.of("b:1")));
 
-    final RocksEngine engine;
-    final CompletableFuture<String> failure = new CompletableFuture<>();
-    final StorageNode node;
-    final FakeEnv env;
+    public final StorageEngine engine;
+    public final CompletableFuture<String> failure = new CompletableFuture<>();
+    public final StorageNode node;
+    public final FakeEnv env;
 
     private Stores(
             final Path folder,
@@ -71,45 +76,46 @@ final class Stores implements AutoCloseable {
         node = new StorageNode(config, engine, new FakeEnv());
     }
 
-    static Stores open(final Path folder) throws IOException {
+    public static Stores open(final Path folder) throws IOException {
         return open(folder, CONFIG);
     }
 
-    static Stores open(final Path folder, final NodeConfig config) throws IOException {
+    public static Stores open(final Path folder, final NodeConfig config) throws IOException {
         return new Stores(folder, config, SyncMode.ALWAYS, 1, ByteBuffer::allocateDirect);
     }
 
-    static Stores open(final Path folder, final SyncMode sync) throws IOException {
+    public static Stores open(final Path folder, final SyncMode sync) throws IOException {
         return new Stores(folder, CONFIG, sync, 1, ByteBuffer::allocateDirect);
     }
 
-    static Stores open(final Path folder, final long memoryBytes, final LongSupplier freeBytes) throws IOException {
+    public static Stores open(final Path folder, final long memoryBytes, final LongSupplier freeBytes)
+            throws IOException {
         return new Stores(folder, CONFIG, SyncMode.NONE, 1, ByteBuffer::allocateDirect, memoryBytes, path -> freeBytes);
     }
 
-    static Stores openWithSeed(final Path folder, final long seed) throws IOException {
+    public static Stores openWithSeed(final Path folder, final long seed) throws IOException {
         return new Stores(folder, CONFIG, SyncMode.ALWAYS, seed, ByteBuffer::allocateDirect);
     }
 
     /** With direct buffers that may run out. */
-    static Stores open(final Path folder, final IntFunction<ByteBuffer> allocator) throws IOException {
+    public static Stores open(final Path folder, final IntFunction<ByteBuffer> allocator) throws IOException {
         return new Stores(folder, CONFIG, SyncMode.ALWAYS, 1, allocator);
     }
 
     /** Sends a request; the answer comes later, as a {@link TestReply} or as the words of a failure. */
-    CompletableFuture<Object> send(final TestRequest request) {
+    public CompletableFuture<Object> send(final TestRequest request) {
         final CompletableFuture<Object> answer = new CompletableFuture<>();
         node.handle(request, new NodeReply(), sinkOf(answer));
         return answer;
     }
 
-    CompletableFuture<Object> forget(final byte[] key, final long timestamp) {
+    public CompletableFuture<Object> forget(final byte[] key, final long timestamp) {
         final CompletableFuture<Object> answer = new CompletableFuture<>();
         Nodes.partsOf(node).forget(new PeerEntry(key, false, timestamp, 1, new byte[0]), sinkOf(answer));
         return answer;
     }
 
-    Object put(final PeerEntry entry, final Reserve reserve) throws Exception {
+    public Object put(final PeerEntry entry, final Reserve reserve) throws Exception {
         final CompletableFuture<Object> answer = new CompletableFuture<>();
         Nodes.partsOf(node).store().put(entry, reserve, sinkOf(answer));
         return answer.get(60, TimeUnit.SECONDS);
@@ -130,17 +136,17 @@ final class Stores implements AutoCloseable {
         };
     }
 
-    Object ask(final TestRequest request) throws Exception {
+    public Object ask(final TestRequest request) throws Exception {
         return send(request).get(60, TimeUnit.SECONDS);
     }
 
-    void store(final String key, final String value, final long timestamp) throws Exception {
+    public void store(final String key, final String value, final long timestamp) throws Exception {
         final Object answer = ask(TestRequest.store(bytes(key), bytes(value), new Version(timestamp, 1)));
         assertEquals(TestReply.class, answer.getClass(), answer::toString);
     }
 
     /** The value of a key, or what else the node says about it. */
-    String read(final String key) throws Exception {
+    public String read(final String key) throws Exception {
         final Object answer = ask(TestRequest.read(bytes(key)));
         if (answer instanceof TestReply reply) {
             return reply.result() == TestReply.ABSENT ? "absent" : new String(reply.value(), StandardCharsets.UTF_8);
@@ -148,18 +154,22 @@ final class Stores implements AutoCloseable {
         return answer.toString();
     }
 
-    Database database() throws ReflectiveOperationException {
+    public long commitCount() {
+        return ((RocksEngine) engine).commitCount();
+    }
+
+    public Database database() throws ReflectiveOperationException {
         final Field database = RocksEngine.class.getDeclaredField("database");
         database.setAccessible(true);
         return (Database) database.get(engine);
     }
 
-    static byte[] bytes(final String text) {
+    public static byte[] bytes(final String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /** What a killed process leaves: everything that it gave to the operating system. */
-    static Path crashed(final Path folder, final Path copy) throws IOException {
+    public static Path crashed(final Path folder, final Path copy) throws IOException {
         Files.createDirectory(copy);
         Poll.until("the files stand still while they are copied", () -> isCopiedAtRest(folder, copy));
         return copy;
@@ -197,7 +207,7 @@ final class Stores implements AutoCloseable {
     }
 
     /** All files with their content. */
-    static Map<String, String> contentOf(final Path folder) throws IOException {
+    public static Map<String, String> contentOf(final Path folder) throws IOException {
         final Map<String, String> content = new TreeMap<>();
         try (Stream<Path> files = Files.walk(folder)) {
             for (final Path file : files.toList()) {
@@ -212,7 +222,7 @@ final class Stores implements AutoCloseable {
     }
 
     /** The newest file of the database with such an end. */
-    static Path newest(final Path folder, final String end) throws IOException {
+    public static Path newest(final Path folder, final String end) throws IOException {
         try (Stream<Path> files = Files.list(folder.resolve("db"))) {
             return files.filter(file -> file.toString().endsWith(end))
                     .sorted()
@@ -222,16 +232,16 @@ final class Stores implements AutoCloseable {
     }
 
     /** Where the writes in an undamaged log end, and its padding begins if it has any. */
-    static int endOfWrites(final Path log) throws IOException {
+    public static int endOfWrites(final Path log) throws IOException {
         final long paddingAt = WriteAheadLog.read(log).damagedAt();
         return Math.toIntExact(paddingAt < 0 ? Files.size(log) : paddingAt);
     }
 
-    static void flip(final Path file, final long at) throws IOException {
+    public static void flip(final Path file, final long at) throws IOException {
         flip(file, at, 4);
     }
 
-    static void flip(final Path file, final long at, final int bit) throws IOException {
+    public static void flip(final Path file, final long at, final int bit) throws IOException {
         final byte[] bytes = Files.readAllBytes(file);
         bytes[(int) at] ^= (byte) (1 << bit);
         Files.write(file, bytes);
