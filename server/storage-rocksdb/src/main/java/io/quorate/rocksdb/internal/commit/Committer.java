@@ -474,7 +474,8 @@ public final class Committer implements Runnable {
             return 0;
         }
         final boolean isNewKey = !held.isThere();
-        final boolean changes = outcome == WriteOutcome.PURGE_HELD || outcome == WriteOutcome.PURGE_OTHER
+        final boolean isPurge = outcome == WriteOutcome.PURGE_HELD || outcome == WriteOutcome.PURGE_OTHER;
+        final boolean changes = isPurge
                 ? purges(batch, store, held, outcome == WriteOutcome.PURGE_HELD, reply)
                 : replaces(batch, store, held, outcome, reply);
         if (!changes) {
