@@ -13,7 +13,7 @@ import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.SlowBatch;
 import io.quorate.engine.internal.observe.TraceSource;
-import io.quorate.engine.internal.operation.OperationCodes;
+import io.quorate.engine.internal.operation.OperationType;
 import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
 import io.quorate.engine.internal.window.Progress;
@@ -152,7 +152,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
                 onlyReads() ? budgets.reads() : budgets.writes(),
                 entries,
                 calls.engine().replication().ring().replicationFactor(),
-                OperationCodes.isPhase(kind.code()) ? BulkBudget.ATOMIC_OVERHEAD_BYTES : BulkBudget.KEY_OVERHEAD_BYTES,
+                OperationType.of(kind).isPhase() ? BulkBudget.ATOMIC_OVERHEAD_BYTES : BulkBudget.KEY_OVERHEAD_BYTES,
                 timeout.ns(),
                 this::pump);
         this.order = new BatchOrder(entries.size());

@@ -23,10 +23,10 @@ import io.quorate.engine.internal.operation.ChunkStart;
 import io.quorate.engine.internal.operation.HandOver;
 import io.quorate.engine.internal.operation.NewVersions;
 import io.quorate.engine.internal.operation.OperationAccounting;
-import io.quorate.engine.internal.operation.OperationCodes;
 import io.quorate.engine.internal.operation.OperationSetup;
 import io.quorate.engine.internal.operation.OperationSlot;
 import io.quorate.engine.internal.operation.OperationStart;
+import io.quorate.engine.internal.operation.OperationType;
 import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.operation.ReadRepairer;
 import io.quorate.engine.internal.operation.RepairQueue;
@@ -82,13 +82,13 @@ import org.jspecify.annotations.Nullable;
 public final class QuorumEngine implements Engine {
 
     /** Code of a get. */
-    public static final byte GET = OperationCodes.GET;
+    public static final byte GET = OperationKind.GET.code();
 
     /** Code of a put. */
-    public static final byte PUT = OperationCodes.PUT;
+    public static final byte PUT = OperationKind.PUT.code();
 
     /** Code of a delete. */
-    public static final byte DELETE = OperationCodes.DELETE;
+    public static final byte DELETE = OperationKind.DELETE.code();
 
     private static final int IN_FLIGHT_PER_PERMIT = 10;
 
@@ -453,7 +453,7 @@ public final class QuorumEngine implements Engine {
             return start.get(OperationStart.Intent.NEW, key, keyOffset, keyLength, timeoutNs, handler, attachment);
         }
         return start.write(
-                kind.code(),
+                OperationType.of(kind),
                 OperationStart.Intent.NEW,
                 Version.NONE,
                 key,
@@ -514,7 +514,7 @@ public final class QuorumEngine implements Engine {
             final DecisionHandler handler,
             final Object attachment) {
         return start.write(
-                kind.code(),
+                OperationType.of(kind),
                 intent,
                 version,
                 key,
@@ -558,7 +558,7 @@ public final class QuorumEngine implements Engine {
 
     @Override
     public int keysUnderOverload(final OperationKind kind, final SizeClass size) {
-        return (OperationCodes.isPhase(kind.code())
+        return (OperationType.of(kind).isPhase()
                         ? atomic.limit(size)
                         : windows.of(size).limit())
                 .underOverload();

@@ -5,6 +5,7 @@ import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.SlowBatch;
 import io.quorate.engine.internal.observe.SlowCalls;
 import io.quorate.engine.internal.operation.OperationAccounting;
+import io.quorate.engine.internal.operation.OperationType;
 import io.quorate.engine.internal.operation.WaitedTime;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.WaitingCaller;
@@ -94,12 +95,12 @@ final class Answers {
     private @Nullable SlowCall end(final AtomicCall call, final @Nullable QuorateException error) {
         final KeyDriver driver = call.driver;
         call.driver = null;
-        accounting.dropCopies(call.kind.code(), call.key, 0, call.key.length);
+        accounting.dropCopies(OperationType.of(call.kind), call.key, 0, call.key.length);
         gate.leave(call.bytes);
         final long tookNs = env.nowNs() - call.beginNs;
         final SlowCall account = explain(call, driver, error != null, tookNs);
         final SlowCall slow = account != null && accounting.slowCalls().isSlow(account) ? account : null;
-        accounting.countEnd(call.kind.code(), error, tookNs, account);
+        accounting.countEnd(OperationType.of(call.kind), error, tookNs, account);
         final boolean isOwn = WaitingCaller.slowBatchOf(call.handler.caller()) == null;
         if (!listener.isSilent()) {
             mailbox.tell(call.origin, Mailbox.TaskKind.EVENT, () -> {
@@ -113,7 +114,7 @@ final class Answers {
                 if (trace != null) {
                     trace.onEnd(error);
                 }
-                accounting.tellEnd(call.kind.code(), error, tookNs);
+                accounting.tellEnd(OperationType.of(call.kind), error, tookNs);
             });
         }
         return isOwn ? slow : null;

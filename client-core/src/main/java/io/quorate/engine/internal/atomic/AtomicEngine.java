@@ -6,6 +6,7 @@ import io.quorate.engine.internal.limit.Limiters;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
 import io.quorate.engine.internal.operation.OperationAccounting;
+import io.quorate.engine.internal.operation.OperationType;
 import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.engine.internal.slot.AdmissionGate;
@@ -216,7 +217,7 @@ public final class AtomicEngine {
                 ? AtomicErrors.closed()
                 : refusalOf(key, fits ? longest : value.encode(0, Long.MAX_VALUE), null);
         if (refusal != null) {
-            accounting.refused(OperationKind.ATOMIC_GET.code(), ErrorKeys.attach(refusal, key), null);
+            accounting.refused(OperationType.ATOMIC_GET, ErrorKeys.attach(refusal, key), null);
             throw refusal;
         }
         return new LeaseWaiter(
@@ -257,10 +258,12 @@ public final class AtomicEngine {
         if (error != null) {
             final QuorateException refused = error;
             if (lease == null) {
-                accounting.refused(kind.code(), refused, handler);
+                accounting.refused(OperationType.of(kind), refused, handler);
             } else {
                 drivers.mailbox.tell(
-                        lease, Mailbox.TaskKind.EVENT, () -> accounting.refused(kind.code(), refused, handler));
+                        lease,
+                        Mailbox.TaskKind.EVENT,
+                        () -> accounting.refused(OperationType.of(kind), refused, handler));
             }
             handler.onError(error);
             return call;

@@ -33,7 +33,7 @@ public final class Admission {
 
     @Nullable
     QuorateException invalid(
-            final byte operation,
+            final OperationType operation,
             final boolean isPurge,
             final byte[] key,
             final int keyOffset,
@@ -46,12 +46,12 @@ public final class Admission {
         if (broken != null) {
             return broken;
         }
-        return operation == OperationCodes.GET || isPurge ? null : reserved(key, keyOffset, keyLength);
+        return operation == OperationType.GET || isPurge ? null : reserved(key, keyOffset, keyLength);
     }
 
     private static @Nullable QuorateException brokenRule(
             final KeyValuePolicy rules,
-            final byte operation,
+            final OperationType operation,
             final byte[] key,
             final int keyOffset,
             final int keyLength,
@@ -59,7 +59,7 @@ public final class Admission {
             final int valueOffset,
             final int valueLength) {
         String problem = rules.validateKey(key, keyOffset, keyLength);
-        if (problem == null && operation == OperationCodes.PUT) {
+        if (problem == null && operation == OperationType.PUT) {
             problem = rules.validateValue(value, valueOffset, valueLength);
         }
         return problem == null ? null : new ValidationException(problem, ErrorDetails.PERMANENT);
@@ -67,8 +67,12 @@ public final class Admission {
 
     @Nullable
     QuorateException tooFewMembers(
-            final byte operation, final RingSnapshot ring, final byte[] key, final int keyOffset, final int keyLength) {
-        final boolean isGet = operation == OperationCodes.GET;
+            final OperationType operation,
+            final RingSnapshot ring,
+            final byte[] key,
+            final int keyOffset,
+            final int keyLength) {
+        final boolean isGet = operation == OperationType.GET;
         final int needed =
                 isGet ? replication.get().readQuorum() : replication.get().writeQuorum();
         final int members = Math.min(ring.replicaCount(), ring.formerReplicaCount());
@@ -83,7 +87,7 @@ public final class Admission {
 
     @Nullable
     QuorateException incapable(
-            final byte operation,
+            final OperationType operation,
             final Topology topology,
             final int ringSlot,
             final byte[] key,
@@ -101,16 +105,16 @@ public final class Admission {
         if (common == Capabilities.QUORATE_NODE) {
             return null;
         }
-        if (OperationCodes.isPhase(operation)) {
+        if (operation.isPhase()) {
             return unsupported("atomic keys", describe(operation, key, keyOffset, keyLength));
         }
         if (replication.isLinearizable()) {
             return unsupported("linearizable operations", describe(operation, key, keyOffset, keyLength));
         }
-        if (operation != OperationCodes.GET && replication.demandsRealTime() && !topology.keepsVersions(ringSlot)) {
+        if (operation != OperationType.GET && replication.demandsRealTime() && !topology.keepsVersions(ringSlot)) {
             return unsupported("writes in real-time order", describe(operation, key, keyOffset, keyLength));
         }
-        if (operation == OperationCodes.DELETE && !Capabilities.has(common, Capabilities.TOMBSTONE)) {
+        if (operation == OperationType.DELETE && !Capabilities.has(common, Capabilities.TOMBSTONE)) {
             return unsupported("deletes", describe(operation, key, keyOffset, keyLength));
         }
         if (Capabilities.has(common, Capabilities.BINARY)) {
@@ -129,7 +133,7 @@ public final class Admission {
     /** Refuses operations on a specific version if a replica does not keep writer ids. */
     @Nullable
     QuorateException withoutWriterIds(
-            final byte operation,
+            final OperationType operation,
             final Topology topology,
             final int ringSlot,
             final byte[] key,
@@ -169,7 +173,8 @@ public final class Admission {
                 operation + ": a replica is an older server, which cannot take " + what, ErrorDetails.PERMANENT);
     }
 
-    private static String describe(final byte operation, final byte[] key, final int keyOffset, final int keyLength) {
-        return OperationCodes.nameOf(operation) + " of key \"" + KeyText.of(key, keyOffset, keyLength) + '"';
+    private static String describe(
+            final OperationType operation, final byte[] key, final int keyOffset, final int keyLength) {
+        return operation.label() + " of key \"" + KeyText.of(key, keyOffset, keyLength) + '"';
     }
 }

@@ -295,7 +295,7 @@ final class ChunkAnswer {
             final long tookNs,
             final List<Runnable> events) {
         try {
-            final byte operation = keys.operation();
+            final OperationType operation = keys.operation();
             final @Nullable QuorateException[] errors = new QuorateException[keys.count()];
             outsideErrors = errors;
             for (int key = 0; key < errors.length; key++) {

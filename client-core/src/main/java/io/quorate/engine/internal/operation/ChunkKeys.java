@@ -39,7 +39,7 @@ final class ChunkKeys {
     private long[] longs = {};
     private int[] ints = {};
     private int count;
-    private byte operation;
+    private OperationType operation = OperationType.GET;
     private boolean wantsPrevious;
     private boolean hasPlans;
     private long calledNs;
@@ -53,7 +53,7 @@ final class ChunkKeys {
         }
         buffer.clear();
         count = 0;
-        operation = chunk.kind().code();
+        operation = OperationType.of(chunk.kind());
         wantsPrevious = chunk.wantsPrevious();
         hasPlans = false;
         calledNs = nowNs;
@@ -106,7 +106,7 @@ final class ChunkKeys {
                     buffer.array(),
                     offset + keyLength,
                     ints[key * INTS + VALUE_LENGTH],
-                    operation == OperationCodes.DELETE);
+                    operation == OperationType.DELETE);
             request.wantPrevious(wantsPrevious);
             state.write().version(timestamp(key), writerId(key));
         }
@@ -152,12 +152,12 @@ final class ChunkKeys {
         return buffer.length();
     }
 
-    byte operation() {
+    OperationType operation() {
         return operation;
     }
 
     boolean areGets() {
-        return operation == OperationCodes.GET;
+        return operation == OperationType.GET;
     }
 
     boolean hasPlans() {

@@ -5,10 +5,6 @@ import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.observe.GuardedListener;
-import io.quorate.engine.internal.observe.ReplyTrace;
-import io.quorate.engine.internal.observe.SlowBatch;
-import io.quorate.engine.internal.observe.SlowCalls;
-import io.quorate.engine.internal.observe.TimeAccount;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindows;
@@ -18,8 +14,6 @@ import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.engine.internal.window.AdaptiveLimit;
 import io.quorate.engine.internal.window.Progress;
 import io.quorate.metrics.Counter;
-import io.quorate.metrics.OperationKind;
-import io.quorate.metrics.SlowCall;
 import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.quorum.internal.Agreement;
 import io.quorate.quorum.internal.Decision;
@@ -28,13 +22,8 @@ import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
-import io.quorate.transport.ReplicaRequest;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +61,6 @@ public final class ChunkSlot extends SendingSlot {
     private static final long MIN_STRAGGLER_NS = 5_000_000;
 
     private final int keptBytes;
-    private final boolean isTraced;
     private final Permit permit;
     private final OperationSetup setup;
     private final HandOver handOver;
@@ -87,16 +75,12 @@ public final class ChunkSlot extends SendingSlot {
     private final ChunkVersions versions = new ChunkVersions();
     private final Agreement agreement = new Agreement(rules);
     private final ChunkAnswer answer;
-    private final PhaseTimes times = new PhaseTimes();
+    private final ChunkReports reports;
+    private final ChunkPhase versionPhase;
+    private final ChunkPhase valuePhase;
 
     /** For each key, the id of its successor. */
     private long[] successors = {};
-
-    /** For each key, if {@link #isTraced}. */
-    private ReplyTrace[] traces = {};
-
-    /** For each key, if they make local copies. Otherwise empty. */
-    private final List<ReadObserver> observers = new ArrayList<>();
 
     private boolean isDecided;
     private boolean hasStragglerLimit;
@@ -105,8 +89,6 @@ public final class ChunkSlot extends SendingSlot {
     private @Nullable Progress progress;
 
     /** When keys without agreement are handed over. */
-    private @Nullable SlowBatch batch;
-
     private long handOverAtNs;
 
     /** The index of the node whose answer has last completed the version of a key, or -1. */
@@ -128,7 +110,6 @@ public final class ChunkSlot extends SendingSlot {
             final GuardedListener listener) {
         super(index, shards, metrics, listener);
         this.keptBytes = (number < USUAL_SLOTS ? Chunk.MAX_KEYS : 1) * Chunk.MAX_ENTRY_BYTES;
-        this.isTraced = listener.hearsReplies();
         this.permit = newPermit(windows);
         this.setup = setup;
         this.handOver = handOver;
@@ -136,6 +117,9 @@ public final class ChunkSlot extends SendingSlot {
         this.accounting = accounting;
         this.env = env;
         this.answer = new ChunkAnswer(keys, agreement, gate, accounting, listener);
+        this.reports = new ChunkReports(keys, answer, accounting.slowCalls(), listener);
+        this.versionPhase = new ChunkPhase.OfVersions(versions, sends, answer);
+        this.valuePhase = new ChunkPhase.OfValues(keys, versions, sends, agreement, answer, this::hasSuccessor);
     }
 
     // ---- start
@@ -164,28 +148,10 @@ public final class ChunkSlot extends SendingSlot {
         isDisowned = false;
         handOverAtNs = keys.calledNs();
         progress = WaitingCaller.progressOf(chunk);
-        batch = WaitingCaller.slowBatchOf(chunk);
-        times.clear();
         versionNode = -1;
-        if (isTraced) {
-            beginTraces(chunk);
-        }
-        for (int key = 0; key < weight && chunk.observerOf(key) != null; key++) {
-            observers.add(chunk.observerOf(key));
-        }
+        reports.begin(chunk);
         answer.open(chunk);
         return shards.start(this, keys.hash(0), keys.calledNs());
-    }
-
-    private void beginTraces(final Chunk chunk) {
-        if (traces.length < weight) {
-            traces = Stream.generate(() -> new ReplyTrace(listener))
-                    .limit(weight)
-                    .toArray(ReplyTrace[]::new);
-        }
-        for (int key = 0; key < weight; key++) {
-            traces[key].begin(chunk.kind(), chunk);
-        }
     }
 
     @Override
@@ -205,7 +171,7 @@ public final class ChunkSlot extends SendingSlot {
             } else if (permit.tryTake(weight)) {
                 sendAll();
             } else {
-                times.onQueued();
+                reports.times.onQueued();
                 permit.enqueue(weight, keys.deadlineNs(), timeoutNs, progress, nowNs);
                 awaitWindow();
             }
@@ -244,7 +210,7 @@ public final class ChunkSlot extends SendingSlot {
         final long nowNs = keys.calledNs() + elapsedNs();
         keys.prepare(setup, rules, request, keys.ring().replicaCount(), true);
         sends.begin(keys.topology(), nowNs);
-        times.onSent(nowNs);
+        reports.times.onSent(nowNs);
         permit.onSent(weight, keys.deadlineNs() - keys.calledNs(), nowNs);
         if (readsFirst) {
             versions.begin(weight, setup.versionQuorum(keys.ring()), nowNs);
@@ -256,10 +222,10 @@ public final class ChunkSlot extends SendingSlot {
             } else if (readsFirst) {
                 versions.await();
                 keys.copyKeyTo(key, request);
-                send(ChunkVersions.FIRST_PLACE + key, nowNs);
+                send(versionPhase, key, nowNs);
             } else {
                 keys.copyTo(key, request, rules);
-                send(key, nowNs);
+                send(valuePhase, key, nowNs);
                 if (keys.isPlanned(key)) {
                     keys.node(key, keys.valueReplica(key)).largeValueSpeed().asked(nowNs);
                 }
@@ -292,13 +258,13 @@ public final class ChunkSlot extends SendingSlot {
         sends.begin(keys.topology(), nowNs);
         if (!answer.isComplete()) {
             permit.onVersionsRead(nowNs);
-            times.endVersionsOfChunk(
+            reports.times.endVersionsOfChunk(
                     versionNode < 0 ? null : keys.topology().node(versionNode).name(), nowNs);
         }
         for (int key = 0; key < weight; key++) {
             if (answer.isUndecided(key)) {
                 keys.copyTo(key, request, rules);
-                send(key, nowNs);
+                send(valuePhase, key, nowNs);
             }
         }
         awaitReplies(nowNs);
@@ -324,19 +290,16 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     /** Sends what {@link #request} holds to every replica. */
-    private void send(final int place, final long nowNs) {
-        final int key = ChunkVersions.keyAt(place);
+    private void send(final ChunkPhase phase, final int key, final long nowNs) {
         final int replicaCount = keys.ring().replicaCount();
         setup.identify(request, keys.ring().epoch());
-        if (isTraced) {
-            request.requestId(traces[key].requestIdOr(request.requestId()));
-        }
-        sends.beginKey(place, replicaCount, request.requestId());
+        reports.of(key).identify(request);
+        sends.beginKey(phase.placeOf(key), replicaCount, request.requestId());
         for (int replica = 0; replica < replicaCount; replica++) {
             final int nodeIndex = keys.nodeIndex(key, replica);
-            request.kind(kindAt(place, replica));
+            request.kind(phase.requestKind(key, replica));
             transmit(
-                    idOf(place, replica),
+                    idOf(phase, key, replica),
                     keys.topology(),
                     nodeIndex,
                     sends.rosters()[nodeIndex],
@@ -346,25 +309,20 @@ public final class ChunkSlot extends SendingSlot {
         }
     }
 
-    private long idOf(final int place, final int replica) {
-        return Correlation.of(generation(), index, replica, place);
+    private long idOf(final ChunkPhase phase, final int key, final int replica) {
+        return Correlation.of(generation(), index, replica, phase.placeOf(key));
     }
 
-    /** The position of a key, or that of the read of its version. */
     private static int placeOf(final long correlationId) {
         return Correlation.attempt(correlationId);
     }
 
-    private static boolean isVersionRead(final int place) {
-        return place >= ChunkVersions.FIRST_PLACE;
+    private static int keyOf(final long correlationId) {
+        return ChunkVersions.keyAt(placeOf(correlationId));
     }
 
-    private byte kindAt(final int place, final int replica) {
-        return isVersionRead(place) ? ReplicaRequest.READ_VERSION : keys.requestKind(place, replica);
-    }
-
-    private long sentNsAt(final int place) {
-        return isVersionRead(place) ? versions.sentNs() : sends.sentNs();
+    private ChunkPhase phaseOf(final long correlationId) {
+        return placeOf(correlationId) >= ChunkVersions.FIRST_PLACE ? versionPhase : valuePhase;
     }
 
     /** The shard's cached time may be older than the call. */
@@ -381,12 +339,12 @@ public final class ChunkSlot extends SendingSlot {
 
     @Override
     protected void noteNotApplied(final long correlationId) {
-        final int key = placeOf(correlationId);
+        final int key = keyOf(correlationId);
         final int replica = Correlation.replica(correlationId);
-        sends.noteNotApplied(key, replica);
-        final OperationSlot successor = awaiting(key, replica);
+        sends.noteNotApplied(placeOf(correlationId), replica);
+        final OperationSlot successor = awaiting(phaseOf(correlationId), key, replica);
         if (successor != null) {
-            successor.noteNotApplied(Correlation.firstSend(successors[ChunkVersions.keyAt(key)], replica));
+            successor.noteNotApplied(Correlation.firstSend(successors[key], replica));
         }
     }
 
@@ -401,34 +359,36 @@ public final class ChunkSlot extends SendingSlot {
         if (!claim(correlationId)) {
             return false;
         }
-        takeReply(placeOf(correlationId), Correlation.replica(correlationId), true, reply);
+        takeReply(correlationId, true, reply);
         return true;
     }
 
     @Override
     protected void onReply(final long correlationId, final ReplicaReply reply) {
-        takeReply(placeOf(correlationId), Correlation.replica(correlationId), false, reply);
+        takeReply(correlationId, false, reply);
     }
 
-    private void takeReply(final int place, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
-        final int key = ChunkVersions.keyAt(place);
-        final boolean isTaken = isVersionRead(place)
-                ? !versions.isPassedOn(key) && tryCountVersion(place, replica, isStoreChecked, reply)
-                : successors[key] == NO_SUCCESSOR && tryCount(key, replica, isStoreChecked, reply);
+    private void takeReply(final long correlationId, final boolean isStoreChecked, final ReplicaReply reply) {
+        final ChunkPhase phase = phaseOf(correlationId);
+        final int key = keyOf(correlationId);
+        final int replica = Correlation.replica(correlationId);
+        final boolean isTaken = phase.isOwn(key)
+                && (phase instanceof ChunkPhase.OfVersions
+                        ? tryCountVersion(key, replica, isStoreChecked, reply)
+                        : tryCount(key, replica, isStoreChecked, reply));
         final OperationSlot successor = isTaken ? null : claimAtSuccessor(key, replica);
         if (successor != null) {
             successor.onReply(Correlation.firstSend(successors[key], replica), reply);
         }
-        sends.end(place, replica);
+        sends.end(phase.placeOf(key), replica);
         afterEvent();
     }
 
     /** Returns false if the reply needs the key's machine. */
     private boolean tryCountVersion(
-            final int place, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
-        final int key = ChunkVersions.keyAt(place);
+            final int key, final int replica, final boolean isStoreChecked, final ReplicaReply reply) {
         if (!admitsVote(key, replica, isStoreChecked, reply)) {
-            return !awaitsVersion(key);
+            return !versionPhase.awaits(key);
         }
         final boolean completes = versions.isReading() && answer.isUndecided(key) && versions.add(key, replica, reply);
         try {
@@ -436,19 +396,11 @@ public final class ChunkSlot extends SendingSlot {
                 versionNode = keys.nodeIndex(key, replica);
                 limitStragglers();
             }
-            record(place, replica, keys.node(key, replica), false, reply);
+            record(versionPhase, key, replica, false, reply);
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
         }
         return true;
-    }
-
-    /** Whether the key's reads were sent, and too few have been answered. */
-    private boolean awaitsVersion(final int key) {
-        return versions.isReading()
-                && answer.isUndecided(key)
-                && !versions.isKnown(key)
-                && HandOver.isSent(sends, ChunkVersions.FIRST_PLACE + key);
     }
 
     private boolean admitsVote(
@@ -473,10 +425,10 @@ public final class ChunkSlot extends SendingSlot {
                 answer.agreed(key, elapsedNs());
             }
             if (isCounted) {
-                record(key, replica, keys.node(key, replica), isLate, reply);
+                record(valuePhase, key, replica, isLate, reply);
             }
             if (decides) {
-                tryExplain(key, replica);
+                reports.tryExplain(key, replica, sends.open(key) & ~(1 << replica), elapsedNs());
                 recordDecision(key);
             }
         } catch (final Throwable fault) {
@@ -485,49 +437,9 @@ public final class ChunkSlot extends SendingSlot {
         return isCounted;
     }
 
-    private void tryExplain(final int key, final int decider) {
-        try {
-            explain(key, decider);
-        } catch (final OutOfMemoryError e) {
-            // The decision must still be recorded.
-            listener.onFault(EVENT, e);
-        }
-    }
-
-    /** Makes the account of a key that a replica has just decided, if it was slow. */
-    private void explain(final int key, final int decider) {
-        final SlowCalls slow = accounting.slowCalls();
-        final long latencyNs = elapsedNs();
-        if (!slow.isNotable(latencyNs) || !slow.wants(latencyNs, batch, isTraced && traces[key].isFollowed())) {
-            return;
-        }
-        final long nowNs = keys.calledNs() + latencyNs;
-        final TimeAccount booked = new TimeAccount(keys.calledNs());
-        times.endLast(
-                keys.areGets() ? ReplicaRequest.READ : ReplicaRequest.STORE,
-                decider,
-                sends.open(key) & ~(1 << decider),
-                nowNs,
-                0,
-                nowNs);
-        times.bookTo(booked, replica -> keys.node(key, replica).name());
-        final SlowCall account = slow.accountOf(
-                OperationKind.of(keys.operation()),
-                OperationCodes.nameOf(keys.operation()),
-                keys.copyOfKey(key),
-                latencyNs,
-                false,
-                booked,
-                batch);
-        answer.explain(key, account);
-        if (isTraced && slow.isSlow(account)) {
-            traces[key].slow(account);
-        }
-    }
-
     private void recordDecision(final int key) {
         limitStragglers();
-        traceDecision(key, Decision.OK);
+        reports.decided(key, Decision.OK);
         if (keys.areGets()) {
             reads.found(keys.hash(key), agreement.exists(key), agreement.valueLength(key));
         }
@@ -549,9 +461,9 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     private void record(
-            final int place, final int replica, final Node node, final boolean isLate, final ReplicaReply reply) {
-        final int key = ChunkVersions.keyAt(place);
-        final long replyNs = Math.max(0, shard.nowNs() - sentNsAt(place));
+            final ChunkPhase phase, final int key, final int replica, final boolean isLate, final ReplicaReply reply) {
+        final Node node = keys.node(key, replica);
+        final long replyNs = Math.max(0, shard.nowNs() - phase.sentNs());
         if (!shard.traffic().isRepeat(node, replyNs)) {
             shard.traffic().replied(node, replyNs);
             accounting.heard(node, shard.nowNs(), replyNs, reply);
@@ -559,59 +471,61 @@ public final class ChunkSlot extends SendingSlot {
                 reads.replied(node, !keys.asksVersion(key, replica), sends.sentNs(), replyNs);
             }
         }
-        if (!observers.isEmpty()) {
-            observers.get(key).onReply(node, keys.requestKind(key, replica), reply);
+        final ReadObserver observer = reports.observerOf(key);
+        if (observer != null) {
+            observer.onReply(node, keys.requestKind(key, replica), reply);
         }
         accounting.observe(node, reply);
         if (isLate) {
             noteLateReply(node, replyNs);
         }
-        if (isTraced && successors[key] == NO_SUCCESSOR) {
-            traces[key].replied(node.name(), kindAt(place, replica), replyNs, elapsedNs());
-        }
-    }
-
-    private void traceDecision(final int key, final int decision) {
-        if (isTraced) {
-            traces[key].decided(decision, Objects.requireNonNull(answer.resultOf(key)));
+        if (reports.isTraced() && !hasSuccessor(key)) {
+            reports.of(key).replied(node, phase.requestKind(key, replica), replyNs, elapsedNs());
         }
     }
 
     @Override
     protected void onFailure(final long correlationId, final int fate, final int code, final @Nullable String detail) {
-        takeFailure(placeOf(correlationId), Correlation.replica(correlationId), fate, code, detail);
+        takeFailure(
+                phaseOf(correlationId), keyOf(correlationId), Correlation.replica(correlationId), fate, code, detail);
         afterEvent();
     }
 
     private void takeFailure(
-            final int place, final int replica, final int fate, final int code, final @Nullable String detail) {
-        final int key = ChunkVersions.keyAt(place);
+            final ChunkPhase phase,
+            final int key,
+            final int replica,
+            final int fate,
+            final int code,
+            final @Nullable String detail) {
         final int end = QuorumMachine.fateOf(fate, code);
-        final boolean isOwn = isVersionRead(place) ? !versions.isPassedOn(key) : successors[key] == NO_SUCCESSOR;
-        final boolean matters = isVersionRead(place) ? awaitsVersion(key) : answer.isUndecided(key);
-        if (isOwn && (!matters || canDoWithout(place, replica, end, code, detail))) {
-            recordFailure(place, replica, end, code, detail);
+        if (phase.isOwn(key) && (!phase.awaits(key) || canDoWithout(phase, key, replica, end, code, detail))) {
+            recordFailure(phase, key, replica, end, code, detail);
         } else {
             final OperationSlot successor = claimAtSuccessor(key, replica);
             if (successor != null) {
                 successor.onFailure(Correlation.firstSend(successors[key], replica), fate, code, detail);
             }
         }
-        sends.end(place, replica);
+        sends.end(phase.placeOf(key), replica);
     }
 
     private void recordFailure(
-            final int place, final int replica, final int end, final int code, final @Nullable String detail) {
+            final ChunkPhase phase,
+            final int key,
+            final int replica,
+            final int end,
+            final int code,
+            final @Nullable String detail) {
         try {
-            final int key = ChunkVersions.keyAt(place);
             final Node node = keys.node(key, replica);
             node.failedInEpoch(keys.ring().epoch(), code);
-            if (!isDecided && !isOut(node, code) && isVersionRead(place) == versions.isReading()) {
+            if (!isDecided && !isOut(node, code) && phase.isUnderWay()) {
                 limitStragglers();
             }
-            accounting.failed(node, keys.operation(), sentNsAt(place), shard.nowNs(), end, code, detail);
-            if (isTraced && successors[key] == NO_SUCCESSOR) {
-                traces[key].failed(node.name(), kindAt(place, replica), shard.nowNs() - sentNsAt(place), code);
+            accounting.failed(node, keys.operation(), phase.sentNs(), shard.nowNs(), end, code, detail);
+            if (!hasSuccessor(key)) {
+                reports.of(key).failed(node, phase.requestKind(key, replica), shard.nowNs() - phase.sentNs(), code);
             }
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
@@ -625,14 +539,18 @@ public final class ChunkSlot extends SendingSlot {
 
     /** Whether the key's machine would only wait after this failure: for the others, or for a connection to drain. */
     private boolean canDoWithout(
-            final int place, final int replica, final int fate, final int code, final @Nullable String detail) {
-        final int key = ChunkVersions.keyAt(place);
+            final ChunkPhase phase,
+            final int key,
+            final int replica,
+            final int fate,
+            final int code,
+            final @Nullable String detail) {
         final boolean waits = fate == QuorumMachine.NOT_YET || isOut(keys.node(key, replica), code);
-        final int others = (agreement.voters(key) | sends.open(place)) & ~(1 << replica);
+        final int others = (agreement.voters(key) | sends.open(phase.placeOf(key))) & ~(1 << replica);
         return waits
                 && fate != ReplicaListener.STALE_EPOCH
                 && keys.valueReplica(key) != replica
-                && (isVersionRead(place) ? versions.isPossibleWith(key, others) : agreement.isPossibleAmong(others))
+                && phase.isPossibleWith(key, others)
                 && sends.admitsFailure(keys.nodeIndex(key, replica), fate, code, detail);
     }
 
@@ -640,7 +558,7 @@ public final class ChunkSlot extends SendingSlot {
 
     /** Hands the key over if it is not yet. Returns its successor, unless that has stopped waiting for this send. */
     private @Nullable OperationSlot claimAtSuccessor(final int key, final int replica) {
-        if (successors[key] == NO_SUCCESSOR) {
+        if (!hasSuccessor(key)) {
             handOver(key, Decision.NONE);
         }
         final OperationSlot successor = successorOf(key);
@@ -651,14 +569,17 @@ public final class ChunkSlot extends SendingSlot {
         return null;
     }
 
+    private boolean hasSuccessor(final int key) {
+        return successors[key] != NO_SUCCESSOR;
+    }
+
     private @Nullable OperationSlot successorOf(final int key) {
-        return successors[key] == NO_SUCCESSOR ? null : (OperationSlot) shard.find(successors[key]);
+        return hasSuccessor(key) ? (OperationSlot) shard.find(successors[key]) : null;
     }
 
     /** The key's successor, if that waits for the chunk's send to a replica. */
-    private @Nullable OperationSlot awaiting(final int place, final int replica) {
-        final int key = ChunkVersions.keyAt(place);
-        final OperationSlot successor = isVersionRead(place) == versions.isPassedOn(key) ? successorOf(key) : null;
+    private @Nullable OperationSlot awaiting(final ChunkPhase phase, final int key, final int replica) {
+        final OperationSlot successor = phase.isThatOfSuccessor(key) ? successorOf(key) : null;
         return successor != null && successor.expects(Correlation.firstSend(successors[key], replica))
                 ? successor
                 : null;
@@ -679,7 +600,7 @@ public final class ChunkSlot extends SendingSlot {
 
     /** Never throws. A {@code verdict} ends the successor at once. */
     private void handOver(final int key, final int verdict) {
-        final boolean isReading = awaitsVersion(key);
+        final boolean isReading = versionPhase.awaits(key);
         if (isReading) {
             versions.giveUp();
         }
@@ -706,7 +627,7 @@ public final class ChunkSlot extends SendingSlot {
             return;
         }
         final OperationSlot slot =
-                handOver.prepare(keys, sends, isReading ? ChunkVersions.FIRST_PLACE + key : key, caller);
+                handOver.prepare(keys, sends, (isReading ? versionPhase : valuePhase).placeOf(key), caller);
         if (!answer.tryHandOver(key)) {
             slot.giveUp();
             return;
@@ -731,12 +652,9 @@ public final class ChunkSlot extends SendingSlot {
     }
 
     private void adopt(final int key, final OperationSlot slot) {
-        slot.observeBy(observers.isEmpty() ? null : observers.get(key));
-        slot.continueTimes(times);
+        slot.observeBy(reports.observerOf(key));
+        slot.continueFrom(reports.times, reports.of(key));
         successors[key] = shard.adopt(slot);
-        if (isTraced) {
-            slot.continueTrace(traces[key]);
-        }
     }
 
     // ---- other events
@@ -763,10 +681,9 @@ public final class ChunkSlot extends SendingSlot {
         final long sinceSentNs = nowNs - sends.sentNs();
         final boolean isDue = isDecided || nowNs - handOverAtNs >= 0;
         for (int key = 0; key < weight; key++) {
-            checkSendsAt(key);
-            checkSendsAt(ChunkVersions.FIRST_PLACE + key);
+            checkSends(valuePhase, key);
+            checkSends(versionPhase, key);
             if (isDisowned) {
-                disown(ChunkVersions.FIRST_PLACE + key);
                 disown(key);
             } else if (isDue && answer.isUndecided(key)) {
                 handOver(key, Decision.NONE);
@@ -784,34 +701,30 @@ public final class ChunkSlot extends SendingSlot {
         shard.wakeAt(this, isDue ? (isDisowned ? nowNs + 1 : nextAttemptNs) | Shard.COARSE_TICK_MASK_NS : handOverAtNs);
     }
 
-    private void checkSendsAt(final int place) {
-        for (int rest = sends.open(place); rest != 0; rest &= rest - 1) {
-            checkSend(
-                    place,
-                    Integer.numberOfTrailingZeros(rest),
-                    shard.nowNs() - sentNsAt(place) >= setup.attemptTimeoutNs());
-        }
-    }
-
-    private void checkSend(final int place, final int replica, final boolean isOld) {
-        if (sends.takeLost(place, replica)) {
-            takeFailure(place, replica, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_UNKNOWN, Shards.NOT_TAKEN);
-        } else if (isOld
-                && !isNeeded(place, replica)
-                && keys.node(ChunkVersions.keyAt(place), replica).isSilent(shard.nowNs())) {
-            // A client's close waits for the last send to end.
-            fail(idOf(place, replica), ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, SILENT);
+    private void checkSends(final ChunkPhase phase, final int key) {
+        for (int rest = sends.open(phase.placeOf(key)); rest != 0; rest &= rest - 1) {
+            final int replica = Integer.numberOfTrailingZeros(rest);
+            if (sends.takeLost(phase.placeOf(key), replica)) {
+                takeFailure(
+                        phase,
+                        key,
+                        replica,
+                        ReplicaListener.MAYBE_APPLIED,
+                        ReplicaListener.CODE_UNKNOWN,
+                        Shards.NOT_TAKEN);
+            } else if (shard.nowNs() - phase.sentNs() >= setup.attemptTimeoutNs()
+                    && !isNeeded(phase, key, replica)
+                    && keys.node(key, replica).isSilent(shard.nowNs())) {
+                // A client's close waits for the last send to end.
+                fail(idOf(phase, key, replica), ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, SILENT);
+            }
         }
     }
 
     /** Whether the end of a send can still decide its key. */
-    private boolean isNeeded(final int place, final int replica) {
-        final int key = ChunkVersions.keyAt(place);
-        final OperationSlot successor = awaiting(place, replica);
-        if (successor != null) {
-            return successor.state().decision() == Decision.NONE;
-        }
-        return isVersionRead(place) ? awaitsVersion(key) : answer.isUndecided(key);
+    private boolean isNeeded(final ChunkPhase phase, final int key, final int replica) {
+        final OperationSlot successor = awaiting(phase, key, replica);
+        return successor != null ? successor.state().decision() == Decision.NONE : phase.awaits(key);
     }
 
     /** A key learns of a new ring by a refusal, like a single operation. */
@@ -840,23 +753,26 @@ public final class ChunkSlot extends SendingSlot {
         onTick();
     }
 
-    /** A successor has a lingering place of its own, and keeps its sends. Further ticks see when it lets them go. */
-    private void disown(final int place) {
-        final int key = ChunkVersions.keyAt(place);
+    private void disown(final int key) {
+        disown(versionPhase, key);
+        if (disown(valuePhase, key) && !hasSuccessor(key)) {
+            metrics.increment(Counter.DISOWNED);
+            reports.of(key).disowned();
+        }
+    }
+
+    /** Returns whether it has ended a send. A successor has a lingering place of its own, and keeps its sends. Further ticks see when it lets them go. */
+    private boolean disown(final ChunkPhase phase, final int key) {
+        final int place = phase.placeOf(key);
         final int open = sends.open(place);
         for (int rest = open; rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
-            if (awaiting(place, replica) == null && sends.claim(place, replica)) {
+            if (awaiting(phase, key, replica) == null && sends.claim(place, replica)) {
                 sends.end(place, replica);
-                noteDisowned(keys.node(key, replica), sentNsAt(place), shard.nowNs());
+                noteDisowned(keys.node(key, replica), phase.sentNs(), shard.nowNs());
             }
         }
-        if (place == key && sends.open(key) != open && successors[key] == NO_SUCCESSOR) {
-            metrics.increment(Counter.DISOWNED);
-            if (isTraced) {
-                traces[key].disowned();
-            }
-        }
+        return sends.open(place) != open;
     }
 
     @Override
@@ -906,11 +822,11 @@ public final class ChunkSlot extends SendingSlot {
     private void retire() {
         try {
             leaveWindow();
-            for (int key = 0; isTraced && key < weight; key++) {
-                if (successors[key] == NO_SUCCESSOR) {
+            for (int key = 0; reports.isTraced() && key < weight; key++) {
+                if (!hasSuccessor(key)) {
                     // A dropped key has had no decision yet.
-                    traceDecision(key, Decision.CANCELLED);
-                    traces[key].ended();
+                    reports.decided(key, Decision.CANCELLED);
+                    reports.of(key).ended();
                 }
             }
         } catch (final Throwable fault) {
@@ -941,8 +857,7 @@ public final class ChunkSlot extends SendingSlot {
     /** Clears everything, but keeps buffers of normal size. */
     void clear() {
         answer.take();
-        observers.clear();
-        batch = null;
+        reports.clear();
         keys.release(keptBytes);
         agreement.release(keptBytes);
     }

@@ -148,7 +148,7 @@ public final class ChunkStart {
             return false;
         }
         keys.add(key, value);
-        if (keys.operation() == OperationCodes.PUT) {
+        if (keys.operation() == OperationType.PUT) {
             reads.wrote(keys.hash(position), value.length);
         } else if (keys.areGets() && reads.isWorthAPlan(keys.hash(position))) {
             keys.askValueOf(position, reads.valueReplica(keys.topology(), keys.ringSlot(position)));

@@ -68,15 +68,15 @@ final class Failures {
 
     /** The error of a call that ends without its owner. {@code sent} is the version of a write that may have left. */
     static QuorateException fromOutside(
-            final byte operation,
+            final OperationType operation,
             final int decision,
             final @Nullable Version sent,
             final long elapsedNs,
             final String cause) {
-        final boolean isWrite = operation == OperationCodes.PUT || operation == OperationCodes.DELETE;
+        final boolean isWrite = operation.isPlainWrite();
         final Outcome outcome = isWrite && sent != null ? Outcome.INDETERMINATE : Outcome.NOT_APPLIED;
         final ErrorDetails details = details(outcome, isWrite ? sent : null, decision != Decision.CLOSED, List.of());
-        final String what = OperationCodes.nameOf(operation) + (isWrite ? " (" + outcome + ')' : "");
+        final String what = operation.label() + (isWrite ? " (" + outcome + ')' : "");
         final String after = " after " + TimeUnit.NANOSECONDS.toMillis(elapsedNs) + " ms";
         return switch (decision) {
             case Decision.CANCELLED -> new OperationCancelledException(what + " was cancelled" + after, details);
@@ -93,10 +93,10 @@ final class Failures {
     }
 
     /** The error of a key that needed a slot of its own, and got none. {@code sent} is as for {@link #fromOutside}. */
-    static QuorateException dropped(final byte operation, final @Nullable Version sent) {
+    static QuorateException dropped(final OperationType operation, final @Nullable Version sent) {
         final Outcome outcome = sent == null ? Outcome.NOT_APPLIED : Outcome.INDETERMINATE;
         return new OverloadedException(
-                OperationCodes.nameOf(operation) + " (" + outcome + ") could not continue: the client has no free slot,"
+                operation.label() + " (" + outcome + ") could not continue: the client has no free slot,"
                         + " or no memory; see ringHealth(), and slow down",
                 details(outcome, sent, true, List.of()));
     }
@@ -107,7 +107,8 @@ final class Failures {
 
     private static QuorateException withoutKey(final OperationFacts facts, final OperationState state) {
         // Whether an operation on an atomic key is in doubt is not for one of its phases to say.
-        final boolean isWrite = facts.operation() != OperationCodes.GET && !OperationCodes.isPhase(facts.operation());
+        final boolean isWrite =
+                facts.operation() != OperationType.GET && !facts.operation().isPhase();
         final Outcome outcome = isWrite && state.mayHaveApplied() ? Outcome.INDETERMINATE : Outcome.NOT_APPLIED;
         final Version version = isWrite && state.write().isStoring()
                 ? new Version(state.write().timestamp(), state.write().writerId())
@@ -223,7 +224,7 @@ final class Failures {
     private static String adviceOnAtomicKeys(final OperationFacts facts, final int replica) {
         final boolean hasAdvice =
                 String.valueOf(facts.failures().detail(replica)).contains("atomic keys");
-        return OperationCodes.isPhase(facts.operation()) && !hasAdvice
+        return facts.operation().isPhase() && !hasAdvice
                 ? "; for atomic keys, upgrade all nodes, then restart one with --atomic"
                 : "";
     }
@@ -254,8 +255,8 @@ final class Failures {
 
     private static String describe(final OperationFacts facts, final Outcome outcome, final boolean isWrite) {
         final byte[] key = facts.request().copyOfKey();
-        return (facts.request().isPurge() ? "purge" : OperationCodes.nameOf(facts.operation())) + " of key \""
-                + KeyText.of(key) + '"' + (isWrite ? " (" + outcome + ')' : "");
+        return (facts.request().isPurge() ? "purge" : facts.operation().label()) + " of key \"" + KeyText.of(key) + '"'
+                + (isWrite ? " (" + outcome + ')' : "");
     }
 
     private static String after(final OperationFacts facts) {

@@ -92,7 +92,7 @@ public final class HandOver {
         } else {
             slot.replicas(topology, ringSlot, areHealthy, null);
             if (keys.areGets()) {
-                slot.planRead(topology, ringSlot, areHealthy, keys.hash(key), keys.calledNs(), null);
+                slot.reads().plan(topology, ringSlot, areHealthy, keys.hash(key), keys.calledNs(), null);
             }
         }
     }

@@ -86,35 +86,35 @@ public final class OperationAccounting {
     }
 
     /** Drops the local copies of a key if the operation writes it. Call it before the caller learns of its end. Never throws. */
-    public void dropCopies(final byte operation, final byte[] key, final int offset, final int length) {
+    public void dropCopies(final OperationType operation, final byte[] key, final int offset, final int length) {
         if (copies.isUsed()
-                && (operation == OperationCodes.PUT
-                        || operation == OperationCodes.DELETE
-                        || operation == OperationCodes.ATOMIC_WRITE)) {
+                && (operation == OperationType.PUT
+                        || operation == OperationType.DELETE
+                        || operation == OperationType.ATOMIC_WRITE)) {
             try {
-                copies.onOwnWrite(key, offset, length, operation == OperationCodes.ATOMIC_WRITE);
+                copies.onOwnWrite(key, offset, length, operation == OperationType.ATOMIC_WRITE);
             } catch (final Throwable fault) {
                 listener.onFault(SendingSlot.EVENT, fault);
             }
         }
     }
 
-    void begun(final byte operation, final int count) {
+    void begun(final OperationType operation, final int count) {
         metrics.add(
-                operation == OperationCodes.GET
+                operation == OperationType.GET
                         ? Counter.GETS
-                        : operation == OperationCodes.PUT ? Counter.PUTS : Counter.DELETES,
+                        : operation == OperationType.PUT ? Counter.PUTS : Counter.DELETES,
                 count);
     }
 
-    public void refused(final byte operation, final QuorateException error, final @Nullable Object caller) {
+    public void refused(final OperationType operation, final QuorateException error, final @Nullable Object caller) {
         metrics.increment(failureCounter(error));
         if (error instanceof OverloadedException) {
             metrics.increment(Counter.OVERLOADED);
-            FlightEvents.overload(operation, error);
+            FlightEvents.overload(operation.kind().code(), error);
         }
         if (!listener.isSilent()) {
-            final OperationKind kind = OperationKind.of(operation);
+            final OperationKind kind = operation.kind();
             final GuardedTrace follower = listener.onStart(kind, caller);
             if (follower != null) {
                 follower.onEnd(error);
@@ -132,21 +132,21 @@ public final class OperationAccounting {
     void sent(
             final Node node,
             final byte kind,
-            final byte operation,
+            final OperationType operation,
             final boolean isRetry,
             final OutgoingRequest request) {
-        if (operation == OperationCodes.REPAIR) {
+        if (operation == OperationType.REPAIR) {
             metrics.increment(Counter.REPAIRS_SENT);
             FlightEvents.repair(node.name(), null);
             if (!listener.isSilent()) {
                 final byte[] key = request.copyOfKey();
                 listener.onRepairSent(node.name(), key, 0, key.length);
             }
-        } else if (operation == OperationCodes.GET && kind == ReplicaRequest.REPAIR) {
+        } else if (operation == OperationType.GET && kind == ReplicaRequest.REPAIR) {
             metrics.increment(Counter.WRITE_BACKS);
         } else if (isRetry) {
             metrics.increment(Counter.RETRIES);
-            FlightEvents.retry(operation, node.name());
+            FlightEvents.retry(operation.kind().code(), node.name());
         }
     }
 
@@ -165,10 +165,10 @@ public final class OperationAccounting {
     }
 
     /** Times the replies to the sends that {@link #sent} counts. */
-    void replied(final byte kind, final byte operation, final boolean isRetry, final long replyNs) {
-        if (operation == OperationCodes.REPAIR) {
+    void replied(final byte kind, final OperationType operation, final boolean isRetry, final long replyNs) {
+        if (operation == OperationType.REPAIR) {
             metrics.recordRepair(replyNs);
-        } else if (operation == OperationCodes.GET && kind == ReplicaRequest.REPAIR) {
+        } else if (operation == OperationType.GET && kind == ReplicaRequest.REPAIR) {
             metrics.recordWriteBack(replyNs);
         } else if (isRetry) {
             metrics.recordRetry(replyNs);
@@ -197,14 +197,14 @@ public final class OperationAccounting {
 
     void failed(
             final Node node,
-            final byte operation,
+            final OperationType operation,
             final long sentNs,
             final long nowNs,
             final int fate,
             final int code,
             final @Nullable String detail) {
         metrics.increment(Counter.SEND_FAILURES);
-        if (operation == OperationCodes.REPAIR) {
+        if (operation == OperationType.REPAIR) {
             if (fate == ReplicaListener.NOT_SENT || fate == QuorumMachine.NOT_YET) {
                 repairDropped(node, detail == null ? "it could not be sent" : detail);
             } else {
@@ -249,12 +249,15 @@ public final class OperationAccounting {
     }
 
     void decided(
-            final byte operation, final OperationView view, final long latencyNs, final @Nullable SlowCall account) {
+            final OperationType operation,
+            final OperationView view,
+            final long latencyNs,
+            final @Nullable SlowCall account) {
         final QuorateException error = view.error();
         if (error instanceof ClockSkewException) {
             stamps.refused();
         }
-        if (OperationCodes.isPhase(operation)) {
+        if (operation.isPhase()) {
             return;
         }
         if (error == null) {
@@ -264,17 +267,20 @@ public final class OperationAccounting {
         tellEnd(operation, error, latencyNs);
     }
 
-    private void countSuccess(final byte operation, final OperationView view) {
-        if (operation == OperationCodes.GET && !view.confirmed()) {
+    private void countSuccess(final OperationType operation, final OperationView view) {
+        if (operation == OperationType.GET && !view.confirmed()) {
             metrics.increment(Counter.UNCONFIRMED_GETS);
-        } else if (operation != OperationCodes.GET && view.superseded()) {
+        } else if (operation != OperationType.GET && view.superseded()) {
             metrics.increment(Counter.SUPERSEDED_WRITES);
         }
     }
 
     /** Records the end of a call that was answered without its owner. The listener runs on the executor. */
     void failedFromOutside(
-            final byte operation, final QuorateException error, final long latencyNs, final Executor executor) {
+            final OperationType operation,
+            final QuorateException error,
+            final long latencyNs,
+            final Executor executor) {
         countEnd(operation, error, latencyNs, null);
         if (!listener.isSilent()) {
             executor.execute(() -> tellEnd(operation, error, latencyNs));
@@ -283,24 +289,24 @@ public final class OperationAccounting {
 
     /** Records the end of a caller's operation. Runs no user code. */
     public void countEnd(
-            final byte operation,
+            final OperationType operation,
             final @Nullable QuorateException error,
             final long latencyNs,
             final @Nullable SlowCall account) {
-        metrics.recordDecision(operation, error == null, latencyNs);
-        FlightEvents.operation(operation, latencyNs, error, account);
+        metrics.recordDecision(operation.kind().code(), error == null, latencyNs);
+        FlightEvents.operation(operation.kind().code(), latencyNs, error, account);
         if (error != null) {
             metrics.increment(failureCounter(error));
         }
     }
 
     /** Tells the listener of the end of a caller's operation. */
-    public void tellEnd(final byte operation, final @Nullable QuorateException error, final long latencyNs) {
+    public void tellEnd(final OperationType operation, final @Nullable QuorateException error, final long latencyNs) {
         if (!listener.isSilent()) {
             if (error == null) {
-                listener.onSuccess(OperationKind.of(operation), latencyNs);
+                listener.onSuccess(operation.kind(), latencyNs);
             } else {
-                listener.onFailure(OperationKind.of(operation), latencyNs, error);
+                listener.onFailure(operation.kind(), latencyNs, error);
             }
         }
     }

@@ -5,8 +5,7 @@ import io.quorate.engine.internal.node.Node;
 /** What the error of an operation tells, besides the state of its machine. Valid only on the shard of its slot. */
 interface OperationFacts {
 
-    /** One of {@link OperationCodes}. */
-    byte operation();
+    OperationType operation();
 
     OutgoingRequest request();
 
@@ -21,6 +20,9 @@ interface OperationFacts {
     Node node(int replica);
 
     LastFailures failures();
+
+    /** When it was called. */
+    long beginNs();
 
     long elapsedNs();
 

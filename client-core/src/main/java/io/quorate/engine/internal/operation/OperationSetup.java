@@ -89,11 +89,11 @@ public final class OperationSetup {
     }
 
     /** The number of replies or acks that the operation's next phase needs. */
-    int required(final byte operation, final boolean hasVersion, final RingSnapshot ring) {
-        if (operation == OperationCodes.PUT || operation == OperationCodes.DELETE) {
+    int required(final OperationType operation, final boolean hasVersion, final RingSnapshot ring) {
+        if (operation.isPlainWrite()) {
             return hasVersion ? replication.get().writeQuorum() : versionQuorum(ring);
         }
-        return operation == OperationCodes.GET || !hasVersion
+        return operation == OperationType.GET || !hasVersion
                 ? replication.get().readQuorum()
                 : replication.get().writeQuorum();
     }
@@ -107,20 +107,20 @@ public final class OperationSetup {
     }
 
     /** The number of replicas that must hold a get's result, or of acks that a put or a phase finally needs. */
-    int confirmCount(final byte operation, final RingSnapshot ring) {
+    int confirmCount(final OperationType operation, final RingSnapshot ring) {
         final int n = Math.max(ring.replicaCount(), ring.formerReplicaCount());
-        if (OperationCodes.isPhase(operation)) {
+        if (operation.isPhase()) {
             return n / 2 + 1;
         }
         final int readers = replication.get().readQuorum();
-        return operation == OperationCodes.GET
+        return operation == OperationType.GET
                 ? protocol.confirmCount().applyAsInt(n, readers)
                 : replication.get().writeQuorum();
     }
 
     /** Whether an operation from an older ring can continue on this one. */
     boolean canMove(
-            final byte operation,
+            final OperationType operation,
             final OutgoingRequest request,
             final byte[] key,
             final Topology current,

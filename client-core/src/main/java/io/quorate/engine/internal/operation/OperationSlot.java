@@ -1,6 +1,5 @@
 package io.quorate.engine.internal.operation;
 
-import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.CurrentTopology;
@@ -8,10 +7,6 @@ import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
-import io.quorate.engine.internal.observe.ReplyTrace;
-import io.quorate.engine.internal.observe.SlowBatch;
-import io.quorate.engine.internal.observe.SlowCalls;
-import io.quorate.engine.internal.observe.TimeAccount;
 import io.quorate.engine.internal.operation.Repairs.Repair;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.AdmissionGate;
@@ -20,10 +15,9 @@ import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.slot.WaitingCaller;
-import io.quorate.engine.internal.window.AdaptiveLimit;
+import io.quorate.engine.internal.window.Progress;
 import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.metrics.Counter;
-import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.SlowCall;
 import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.quorum.internal.Decision;
@@ -33,15 +27,10 @@ import io.quorate.quorum.internal.OperationState;
 import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
-import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.fields.TurnFields;
-import io.quorate.version.Version;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -67,22 +56,14 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private static final String SHARED_STORE = "its answer came from the store of another replica, which has one vote";
 
     private final SlotPool<OperationSlot> slots;
-
-    private final Permit permit;
-    private final HedgeRule hedgeRule;
-
     private final AdmissionGate gate;
-
     private final CurrentTopology topology;
     private final OperationSetup setup;
     private final RetryBudget retryBudget;
-    private final ReadPlanner reads;
-
     private final Repairs repairs;
     private final OperationAccounting accounting;
     private final Env env;
 
-    private final AnswerRight right = new AnswerRight();
     private final OperationState state = new OperationState();
     private final OutgoingRequest request = new OutgoingRequest(state);
     private final LastFailures failures = new LastFailures();
@@ -90,40 +71,27 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private final Replicas replicas = new Replicas();
     private final PendingWrite pending = new PendingWrite();
     private final SlotTimes times = new SlotTimes(this, sends);
-    private byte operation;
-
     private final DecisionView view = new DecisionView(this, request, state);
-    private final @Nullable ReplyTrace trace;
+    private final Permit permit;
+    private final SlotWindow window;
+    private final SlotReads reads;
+    private final CallReport report;
+    private final SlotAccounts accounts;
+    private final OperationAnswer answer;
 
+    private OperationType operation = OperationType.GET;
+    private QuorumMachine machine = GetMachine.INSTANCE;
+    private @Nullable ReadObserver observer;
+    private long beginNs;
+    private long queuedNs;
+    private long accountedBytes;
     private boolean isLingering;
-
-    /** Whether an overload has left a write the time to read its version, but not to store. */
-    private boolean isStoreShed;
 
     /** Whether the machine begins with sends that its chunk has made. */
     private boolean isReplaying;
 
     /** Whether anything has failed. Only then are {@link #failures} and the error of {@link #view} in use. */
     private boolean needsFullReset;
-
-    private QuorumMachine machine = GetMachine.INSTANCE;
-    private long beginNs;
-    private long queuedNs;
-    private long accountedBytes;
-
-    /** What a lingering get has taken with {@link AdmissionGate#tryKeepForRepair}. */
-    private int keptForRepairBytes;
-    /** The hash of a get's key. */
-    private long keyHash;
-
-    /**
-     * Not cleared between operations, since the next one usually has the same handler. The state of a single call is in
-     * the attachment.
-     */
-    private @Nullable DecisionHandler handler;
-
-    private @Nullable Object attachment;
-    private @Nullable ReadObserver observer;
 
     public OperationSlot(
             final int index,
@@ -134,7 +102,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             final CurrentTopology topology,
             final OperationSetup setup,
             final RetryBudget retryBudget,
-            final ReadPlanner reads,
+            final ReadPlanner planner,
             final Repairs repairs,
             final OperationAccounting accounting,
             final Env env,
@@ -142,22 +110,19 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             final GuardedListener listener) {
         super(index, shards, metrics, listener);
         this.slots = slots;
-
         this.gate = gate;
-
-        this.permit = newPermit(windows);
-
         this.topology = topology;
         this.setup = setup;
         this.retryBudget = retryBudget;
-        this.reads = reads;
-        this.hedgeRule = new HedgeRule(state, replicas, permit, reads);
-
         this.repairs = repairs;
         this.accounting = accounting;
         this.env = env;
-
-        this.trace = listener.hearsReplies() ? new ReplyTrace(listener) : null;
+        this.permit = newPermit(windows);
+        this.window = new SlotWindow(permit, this, state, replicas, topology, setup);
+        this.reads = new SlotReads(state, replicas, permit, planner, repairs, gate);
+        this.report = new CallReport(accounting.slowCalls(), listener);
+        this.accounts = new SlotAccounts(this, times, report, accounting.slowCalls());
+        this.answer = new OperationAnswer(this, state, gate, accounting, listener);
     }
 
     // ---- start
@@ -183,47 +148,13 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             final int ringSlot,
             final boolean areHealthy,
             final int @Nullable [] rostersByNode) {
-        final RingSnapshot ring = current.ring();
         replicas.place(current, ringSlot, rostersByNode);
-        final int former = ring.formerReplicas(ringSlot);
-        if (former != 0) {
-            state.changing((1 << ring.replicaCount()) - 1, former);
-        }
-        if (!areHealthy) {
-            describeReplicas(current);
-        }
+        replicas.describeTo(state, areHealthy);
     }
 
-    private void describeReplicas(final Topology current) {
-        for (int i = 0; i < replicas.count(); i++) {
-            final int nodeIndex = replicas.nodeIndex(i);
-            final Node node = current.node(nodeIndex);
-            final long capabilities = node.capabilities(current.quorate());
-            state.replica(
-                    i,
-                    nodeIndex,
-                    Capabilities.has(capabilities, Capabilities.WRITER_ID),
-                    Capabilities.has(capabilities, Capabilities.OWN_TIMESTAMPS),
-                    node.isUnhealthy());
-            if (!Capabilities.has(capabilities, Capabilities.READ_VERSION)) {
-                state.write().readWholeValues();
-            }
-        }
-    }
-
-    /** Lets a get ask for less than every replica's value, where that pays. */
-    void planRead(
-            final Topology current,
-            final int ringSlot,
-            final boolean areHealthy,
-            final long newKeyHash,
-            final long nowNs,
-            final @Nullable Shard loop) {
-        keyHash = newKeyHash;
-        permit.choose(keyHash, 0);
-        if (reads.isWorthAPlan(keyHash) && (areHealthy || ReadPlanner.areAllCapable(current, ringSlot))) {
-            reads.plan(state, keyHash, current, ringSlot, nowNs, loop == null ? null : loop.readCosts());
-        }
+    /** Plan a get here before {@link #start}. */
+    SlotReads reads() {
+        return reads;
     }
 
     /** Chooses the send window of a put or delete, by the bytes of its key and value. */
@@ -243,11 +174,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
      * pending stores to wait for.
      */
     void answerTo(final @Nullable DecisionHandler newHandler, final Object newAttachment) {
-        // Stored only if it differs, like other references: with G1, a store into an old object costs a fence.
-        if (handler != newHandler) {
-            handler = newHandler;
-        }
-        attachment = newAttachment;
+        answer.goesTo(newHandler, newAttachment);
     }
 
     void observeBy(final @Nullable ReadObserver newObserver) {
@@ -256,21 +183,19 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
     }
 
-    void describe(final byte newOperation, final long newAccountedBytes) {
+    void describe(final OperationType newOperation, final long newAccountedBytes) {
         describeUntraced(newOperation, newAccountedBytes);
-        if (trace != null && OperationCodes.isPhase(newOperation)) {
-            trace.beginPhase(OperationKind.of(newOperation));
-        } else if (trace != null) {
-            trace.begin(newOperation > OperationCodes.DELETE ? null : OperationKind.of(newOperation), attachment);
-            request.requestId(trace.requestIdOr(request.requestId()));
-        }
+        report.begin(newOperation, answer.attachment());
+        report.identify(request);
     }
 
-    void describeUntraced(final byte newOperation, final long newAccountedBytes) {
-        operation = newOperation;
+    void describeUntraced(final OperationType newOperation, final long newAccountedBytes) {
+        if (operation != newOperation) {
+            operation = newOperation;
+        }
         accountedBytes = newAccountedBytes;
         isLingering = false;
-        isStoreShed = false;
+        window.reset();
         times.phases.clear();
     }
 
@@ -287,9 +212,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         beginNs = calledNs;
         state.nowNs(calledNs);
-        if (handler != null) {
-            right.open(request.finalDeadlineNs(), mayHaveApplied);
-        }
+        answer.open(request.finalDeadlineNs(), mayHaveApplied);
     }
 
     @Override
@@ -301,21 +224,20 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             readClock();
             times.phases.onUnsent();
             final long timeoutNs = request.finalDeadlineNs() - beginNs;
-            if (isStartedByOwner() && operation <= OperationCodes.DELETE) {
+            if (isStartedByOwner() && operation.isCall()) {
                 final long deadlineNs = extended(request.finalDeadlineNs(), elapsedNs());
                 state.deadlineNs(deadlineNs);
                 request.limits(setup.attemptTimeoutNs(), deadlineNs);
-                right.deadlineNs(deadlineNs);
+                answer.extendTo(deadlineNs);
             }
             if (verdict != Decision.NONE) {
                 permit.refuse();
                 state.abandon(verdict, this);
-            } else if (mayBegin(timeoutNs)) {
+            } else if (!operation.isCall() || window.tryEnter(shard, progress(), timeoutNs)) {
                 begin();
             } else {
                 times.phases.onQueued();
-                permit.enqueue(
-                        1, request.finalDeadlineNs(), timeoutNs, WaitingCaller.progressOf(attachment), state.nowNs());
+                permit.enqueue(1, request.finalDeadlineNs(), timeoutNs, progress(), state.nowNs());
                 // Under overload, very many waiters share their ticks.
                 wakeAt((beginNs + setup.attemptTimeoutNs())
                         | (permit.pressure().isControlled() ? Shard.COARSE_TICK_MASK_NS : 0));
@@ -328,23 +250,14 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         afterEvent();
     }
 
-    private boolean mayBegin(final long timeoutNs) {
-        // Repairs have their own rate, and a phase of an atomic key belongs to an operation that has begun.
-        return operation > OperationCodes.DELETE
-                || (!Permit.isTooLate(state.nowNs(), request.finalDeadlineNs(), timeoutNs)
-                        && (permit.tryTake(shard.reserves(), WaitingCaller.progressOf(attachment), state.nowNs())
-                                || mayBypassWindow()));
-    }
-
-    private void leaveWindow() {
-        permit.release(shard.reserves(), state.nowNs());
+    private @Nullable Progress progress() {
+        return WaitingCaller.progressOf(answer.attachment());
     }
 
     /** False if the caller was answered from outside. A put that has no version yet asks once more in {@link #stamp}. */
     private boolean maySend() {
-        final boolean writesAtOnce = (operation == OperationCodes.PUT || operation == OperationCodes.DELETE)
-                && state.write().timestamp() != 0;
-        return writesAtOnce ? right.tryAllowWrite() : handler == null || AnswerRight.isOpen(right.read());
+        final boolean writesAtOnce = operation.isPlainWrite() && state.write().timestamp() != 0;
+        return writesAtOnce ? answer.tryAllowWrite() : !answer.wasGivenFromOutside();
     }
 
     private void begin() {
@@ -354,20 +267,10 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         times.phases.onSent(state.nowNs());
         queuedNs = elapsedNs();
-        permit.onSent(1, request.finalDeadlineNs() - beginNs, state.nowNs());
-        if (permit.pressure().isControlled() && outlook().givesUpPermit(permit.pressure())) {
-            leaveWindow();
-        }
-        if (state.isPlanned()) {
-            state.postponeHedge(queuedNs);
-            if (permit.meetsFullLinks()) {
-                reads.rankInTurn(state, keyHash, replicas.count(), this::node);
-            }
-        }
+        window.onSent(shard);
+        reads.beforeSends(queuedNs);
         machine.begin(state, this);
-        if (state.isPlanned()) {
-            hedgeRule.onBegun();
-        }
+        reads.afterSends();
     }
 
     private void tickInQueue() {
@@ -377,8 +280,8 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             return;
         }
         if (turn == Permit.Turn.TOO_LATE) {
-            leaveWindow();
-        } else if (turn == Permit.Turn.ADMITTED || mayBypassWindow()) {
+            window.leave(shard);
+        } else if (turn == Permit.Turn.ADMITTED || window.mayBypass()) {
             permit.endWait();
             begin();
             return;
@@ -390,21 +293,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         state.awaitBegin(this);
     }
 
-    private boolean mayBypassWindow() {
-        return outlook().bypasses(permit.pressure());
-    }
-
-    private KeyOutlook outlook() {
-        return KeyOutlook.of(
-                Objects.requireNonNull(topology.get()),
-                setup.smallestQuorum(),
-                setup.largestQuorum(),
-                replicas.count() - replicas.countUnhealthy() >= state.needed());
-    }
-
     /** Releases the slot without an operation, if preparing or starting it has failed. */
     void giveUp() {
-        right.tryTake(right.read());
+        answer.tryTake();
         leaveCallOrder();
         clearOperation();
         slots.release(this);
@@ -412,20 +303,17 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     // ---- a key that its chunk hands over; see HandOver
 
-    void continueTrace(final ReplyTrace ofChunk) {
-        request.requestId(ofChunk.requestIdOr(request.requestId()));
-        Objects.requireNonNull(trace).continueFrom(ofChunk);
-    }
-
-    void continueTimes(final PhaseTimes ofChunk) {
-        times.phases.continueFrom(ofChunk);
+    void continueFrom(final PhaseTimes timesOfChunk, final CallReport ofChunk) {
+        times.phases.continueFrom(timesOfChunk);
+        ofChunk.identify(request);
+        report.continueFrom(ofChunk);
     }
 
     /** In place of {@link #onStart}: begins the machine at the time of the chunk's sends, without sending. */
     void replayStart(final Shard owner, final long newKeyHash, final long sentNs, final Permit ofChunk) {
         shard = owner;
-        keyHash = newKeyHash;
-        permit.continueFrom(ofChunk, handler != null, request.finalDeadlineNs() - beginNs, sentNs);
+        reads.continueWith(newKeyHash);
+        permit.continueFrom(ofChunk, answer.hasCaller(), request.finalDeadlineNs() - beginNs, sentNs);
         state.nowNs(sentNs);
         queuedNs = elapsedNs();
         isReplaying = true;
@@ -471,7 +359,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     @Override
     public void send(final int replica, final int attempt, final byte kind, final long deadlineNs) {
         final long correlationId = Correlation.of(generation(), index, replica, attempt);
-        if (kind == ReplicaRequest.REPAIR && operation == OperationCodes.GET) {
+        if (kind == ReplicaRequest.REPAIR && operation == OperationType.GET) {
             times.endFirst(ReplicaRequest.READ, state.nowNs());
         }
         sends.begin(correlationId, kind, state.nowNs());
@@ -517,9 +405,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private void noteSent(final Node node, final int replica, final byte kind) {
         try {
             accounting.sent(node, kind, operation, state.isRepeated(replica, kind), request);
-            if (state.isPlanned()
-                    && kind == ReplicaRequest.READ
-                    && state.held(replica).isKnown()) {
+            if (reads.isValueFetch(replica, kind)) {
                 metrics.increment(Counter.VALUE_FETCHES);
             }
         } catch (final Throwable fault) {
@@ -580,20 +466,16 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     @Override
     public boolean mayHedge(final boolean isLastChance) {
-        final long waitedNs = elapsedNs() - queuedNs;
-        // The next chance comes after half an attempt, and must leave about half of the time.
-        final long leftNs = request.finalDeadlineNs() - state.nowNs();
-        return hedgeRule.allows(waitedNs, leftNs, isLastChance, leftNs - waitedNs >= setup.attemptTimeoutNs() / 2);
+        return reads.mayHedge(
+                elapsedNs() - queuedNs,
+                request.finalDeadlineNs() - state.nowNs(),
+                setup.attemptTimeoutNs(),
+                isLastChance);
     }
 
     @Override
     public boolean hasTimeToStore() {
-        final long neededNs = permit.storeNs(state.nowNs());
-        isStoreShed = neededNs > 0 && request.finalDeadlineNs() - state.nowNs() < neededNs;
-        if (isStoreShed) {
-            permit.onStoreShed(request.finalDeadlineNs() - beginNs, state.nowNs());
-        }
-        return !isStoreShed;
+        return window.hasTimeToStore();
     }
 
     @Override
@@ -605,12 +487,12 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         state.write().version(pending.timestamp(), pending.writerId());
         // The keys of a batch come in bursts, whose level round trips would pass for distance amid an overload.
-        if (WaitingCaller.progressOf(attachment) == null) {
+        if (progress() == null) {
             permit.reportVersionRead(state.nowNs());
         }
         permit.onVersionsRead(state.nowNs());
         times.endFirst(ReplicaRequest.READ_VERSION, state.nowNs());
-        return right.tryAllowWrite();
+        return answer.tryAllowWrite();
     }
 
     private long elapsedMs() {
@@ -787,7 +669,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         final long replyNs = withoutHold(reply, tookNs);
         final int replica = Sends.replicaOf(send);
         try {
-            if (!isLingering || operation == OperationCodes.GET) {
+            if (!isLingering || operation == OperationType.GET) {
                 state.reserve(replica, reply.valueLength());
             }
         } catch (final Throwable fault) {
@@ -798,12 +680,10 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         if (!shard.traffic().isRepeat(node, replyNs)) {
             noteNewReply(send, node, replyNs, reply);
         }
-        if (isLingering && operation != OperationCodes.REPAIR) {
+        if (isLingering && operation != OperationType.REPAIR) {
             noteLateReply(node, replyNs);
         }
-        if (trace != null) {
-            trace.replied(node.name(), sends.kind(send), replyNs, elapsedNs());
-        }
+        report.replied(node, sends.kind(send), replyNs, elapsedNs());
         if (observer != null) {
             observer.onReply(node, sends.kind(send), reply);
         }
@@ -815,9 +695,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private void noteNewReply(final int send, final Node node, final long replyNs, final ReplicaReply reply) {
         shard.traffic().replied(node, replyNs);
         accounting.heard(node, state.nowNs(), replyNs, reply);
-        if (state.isPlanned() && sends.kind(send) != ReplicaRequest.REPAIR) {
-            reads.replied(state, Sends.replicaOf(send), node, replyNs);
-        }
+        reads.onReply(Sends.replicaOf(send), sends.kind(send), node, replyNs);
     }
 
     private void takeFailure(final int send, final int fate, final int code, final @Nullable String detail) {
@@ -828,13 +706,9 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             noteFailure(replica, end, code, detail);
         }
         final Node node = sends.node(send, replicas);
-        if (state.isPlanned() && sends.kind(send) != ReplicaRequest.REPAIR) {
-            reads.missed(state, replica, node);
-        }
+        reads.onFailure(replica, sends.kind(send), node);
         accounting.failed(node, operation, sends.sentNs(send), state.nowNs(), end, code, detail);
-        if (trace != null) {
-            trace.failed(node.name(), sends.kind(send), state.nowNs() - sends.sentNs(send), code);
-        }
+        report.failed(node, sends.kind(send), state.nowNs() - sends.sentNs(send), code);
         machine.onFailure(state, replica, sends.attempt(send), end, this);
     }
 
@@ -865,9 +739,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             return;
         }
         metrics.increment(Counter.DISOWNED);
-        if (trace != null) {
-            trace.disowned();
-        }
+        report.disowned();
         for (long rest = sends.expected(); rest != 0; rest &= rest - 1) {
             final int send = Long.numberOfTrailingZeros(rest);
             sends.claim(correlationIdOf(send));
@@ -878,19 +750,7 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     /** Members that were replaced and stopped cannot refuse a stale epoch, so their failures must do instead. */
     private boolean isLeftBehind() {
-        if (!state.hasFailedEverywhere()) {
-            return false;
-        }
-        final Topology current = topology.get();
-        if (current == null || current.ring().epoch() <= request.ringEpoch()) {
-            return false;
-        }
-        for (int replica = 0; replica < replicaCount(); replica++) {
-            if (current.ring().indexOf(node(replica).name()) >= 0) {
-                return false;
-            }
-        }
-        return true;
+        return state.hasFailedEverywhere() && replicas.areAllReplacedIn(topology.get(), request.ringEpoch());
     }
 
     /** Restarts the operation on the newest ring, unless nothing has changed since it was refused. */
@@ -946,18 +806,12 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     private void linger() {
         isLingering = true;
         request.releaseValue(keptBytes());
-        final int valueBytes = state.candidateValue().length();
-        if (operation != OperationCodes.GET) {
+        if (operation != OperationType.GET) {
             state.release(keptBytes());
-        } else if (valueBytes > keptBytes()) {
-            if (gate.tryKeepForRepair(valueBytes)) {
-                keptForRepairBytes = valueBytes;
-            } else {
-                disownAll();
-            }
+        } else if (!reads.tryKeepValue(keptBytes())) {
+            disownAll();
         }
-        final boolean isRead = operation == OperationCodes.GET || operation == OperationCodes.ATOMIC_GET;
-        if (state.decision() == Decision.CANCELLED && isRead && shards.isDraining()) {
+        if (state.decision() == Decision.CANCELLED && operation.onlyReads() && shards.isDraining()) {
             // Nobody needs its replies, and the close would wait for them.
             disownAll();
         }
@@ -976,138 +830,56 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
 
     @Override
     public void decide(final int decision) {
-        if (operation != OperationCodes.GET) {
+        if (operation != OperationType.GET) {
             leaveCallOrder();
         }
         // Before it leaves the count of undecided operations, so that a drain never misses it in both counts.
         shard.onDecided(this);
         request.dropCopies(operation, accounting);
         needsFullReset |= decision != Decision.OK;
-        final DecisionHandler answered = handler;
-        // A listener may block, so the watchdog keeps the right to answer until that has returned.
-        final boolean isCountedHere =
-                answered != null && (listener.isSilent() ? right.tryTake(right.read()) : right.tryCount());
+        final boolean isCountedHere = answer.tryCount();
         if (!isCountedHere && accountedBytes != 0) {
             gate.freeBytes(accountedBytes);
-        } else if (isCountedHere && !OperationCodes.isPhase(operation)) {
+        } else if (isCountedHere && !operation.isPhase()) {
             shard.reserves().leave(accountedBytes);
         }
         SlowCall account = null;
         try {
-            if (answered != null && operation <= OperationCodes.DELETE) {
+            if (answer.hasCaller() && operation.isCall()) {
                 reportToWindow(decision);
             }
-            // A cancelled operation does not release its permit here. Otherwise cancelling a burst in order would admit
-            // and send the rest of it.
-            if (decision == Decision.OK) {
-                permit.onSucceeded(replicas, shard.reserves(), state.nowNs());
-            } else if (decision != Decision.CANCELLED) {
-                leaveWindow();
-            }
-            account = isCountedHere ? tryExplain(decision) : null;
-            if (trace != null) {
-                trace.decided(decision, view);
-            }
+            window.onDecided(shard, decision);
+            account = isCountedHere ? accounts.tryExplain(decision, answer.attachment()) : null;
+            report.decided(decision, view);
             if (isCountedHere) {
                 accounting.decided(operation, view, elapsedNs(), account);
             }
-            if (state.isPlanned() && decision == Decision.OK && answered != null) {
-                reads.succeeded(keyHash, elapsedNs() - queuedNs);
+            if (decision == Decision.OK && answer.hasCaller()) {
+                reads.onSuccess(elapsedNs() - queuedNs);
             }
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
         }
-        if (answered != null && isCountedHere && (listener.isSilent() || right.tryTake(right.read()))) {
-            answer(answered, view, attachment);
+        if (isCountedHere) {
+            answer.give(view);
         }
-        if (account != null && isReported(account)) {
+        if (account != null) {
             try {
-                accounting.slowCalls().log(account);
+                accounts.log(account, answer.attachment());
             } catch (final Throwable fault) {
                 listener.onFault(EVENT, fault);
             }
         }
     }
 
-    /** The key of a batch leaves that to its batch. */
-    private boolean isReported(final SlowCall account) {
-        return accounting.slowCalls().isSlow(account) && WaitingCaller.slowBatchOf(attachment) == null;
-    }
-
-    private @Nullable SlowCall tryExplain(final int decision) {
-        try {
-            return explain(decision);
-        } catch (final OutOfMemoryError e) {
-            // The call must still be counted.
-            return null;
-        }
-    }
-
-    /** Tells the span and the listener if the call was slow. Returns its account, if anybody wants that. */
-    private @Nullable SlowCall explain(final int decision) {
-        final SlowCalls slow = accounting.slowCalls();
-        final long waitedNs = WaitingCaller.waitedNsOf(attachment);
-        final long latencyNs = waitedNs + elapsedNs();
-        if (!slow.isNotable(latencyNs) || operation == OperationCodes.REPAIR) {
-            return null;
-        }
-        if (attachment instanceof PhaseStart.Listener phase) {
-            phase.onSlow(bookTimes(0, decision).parts());
-            return null;
-        }
-        final SlowBatch batch = WaitingCaller.slowBatchOf(attachment);
-        if (!slow.wants(latencyNs, batch, trace != null && trace.isFollowed())) {
-            return null;
-        }
-        final SlowCall account = slow.accountOf(
-                OperationKind.of(operation),
-                OperationCodes.nameOf(operation),
-                request.copyOfKey(),
-                latencyNs,
-                decision != Decision.OK,
-                bookTimes(waitedNs, decision),
-                batch);
-        if (slow.isSlow(account) && trace != null) {
-            trace.slow(account);
-        }
-        if (isReported(account)) {
-            listener.onSlowCall(account);
-        }
-        return account;
-    }
-
-    private TimeAccount bookTimes(final long waitedNs, final int decision) {
-        final TimeAccount account = new TimeAccount(beginNs - waitedNs);
-        account.bookWindow(beginNs);
-        times.bookTo(account, decision == Decision.OK, state.nowNs());
-        return account;
-    }
-
-    private AdaptiveLimit.@Nullable End endOfFailure() {
-        return state.nowNs() - request.finalDeadlineNs() >= 0 ? outlook().ofTimeout() : AdaptiveLimit.End.FAILED;
-    }
-
     private void reportToWindow(final int decision) {
-        if (operation == OperationCodes.GET && decision == Decision.OK) {
-            permit.sizes().onRead(keyHash, SizeClass.of(accountedBytes + view.valueLength()));
-        } else if (operation == OperationCodes.GET && decision != Decision.CANCELLED && !permit.isQueued()) {
-            permit.sizes().onReadTimeout(keyHash);
+        if (operation == OperationType.GET) {
+            reads.noteSize(decision, decision == Decision.OK ? accountedBytes + view.valueLength() : 0);
         }
         if (isShed()) {
             accounting.notSent();
-        } else if (decision != Decision.CANCELLED && permit.wantsReport(state.nowNs())) {
-            final AdaptiveLimit.End end = decision == Decision.OK ? AdaptiveLimit.End.ANSWERED : endOfFailure();
-            if (end != null) {
-                permit.report(end, 1, state.nowNs());
-            }
-        }
-    }
-
-    private void answer(final @Nullable DecisionHandler to, final OperationView result, final @Nullable Object call) {
-        try {
-            Objects.requireNonNull(to).onDecided(result, Objects.requireNonNull(call));
-        } catch (final Throwable fault) {
-            listener.onHandlerFault(fault);
+        } else {
+            window.report(decision);
         }
     }
 
@@ -1118,96 +890,25 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
             final String cause,
             final Executor executor,
             final Executor standIn) {
-        for (long seen = right.read(); AnswerRight.isOpen(seen) && id() == operationId; seen = right.read()) {
-            final long nowNs = env.nowNs();
-            if (decision == Decision.DEADLINE && !right.isOverdue(nowNs)) {
-                return;
-            }
-            // These reads race with the slot's next operation. They are valid if the right is taken.
-            final byte kind = operation;
-            final DecisionHandler to = handler;
-            final Object call = attachment;
-            final long tookNs = nowNs - beginNs;
-            final Version sent = AnswerRight.mayApply(seen)
-                    ? new Version(state.write().timestamp(), state.write().writerId())
-                    : null;
-            final RefusedView failed = new RefusedView(Failures.fromOutside(kind, decision, sent, tookNs, cause));
-            final Runnable answer = () -> answer(to, failed, call);
-            request.dropCopies(kind, accounting);
-            if (right.tryTake(seen)) {
-                try {
-                    if (!AnswerRight.isCounted(seen) && !OperationCodes.isPhase(kind)) {
-                        // Its bytes stay counted for as long as the slot holds them.
-                        gate.leave(0);
-                        accounting.failedFromOutside(kind, failed.error(), tookNs, executor);
-                    }
-                } finally {
-                    if (call instanceof WaitingCaller caller && caller.isOnlyWoken()) {
-                        answer.run();
-                    } else if (WaitingCaller.isBlocked(call) || OperationCodes.isPhase(kind)) {
-                        // Blocking batches and atomic keys must not wait behind continuations.
-                        standIn.execute(answer);
-                    } else {
-                        executor.execute(answer);
-                    }
-                }
-                return;
-            }
-        }
+        answer.giveFromOutside(() -> id() == operationId, decision, cause, env, executor, standIn);
     }
 
     private void finish() {
         try {
-            leaveWindow();
-            if (trace != null) {
-                // Before it leaves the lingering count, so that all events are out once a client has drained.
-                trace.ended();
+            window.leave(shard);
+            // Before it leaves the lingering count, so that all events are out once a client has drained.
+            report.ended();
+            if (operation == OperationType.REPAIR) {
+                repairs.ended((Repair) Objects.requireNonNull(answer.attachment()));
+            } else if (operation == OperationType.GET) {
+                accounting.retired(request, state);
+                reads.onRetired(request);
             }
-            retired();
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
         }
         clearOperation();
         shard.onEnded(this);
-    }
-
-    /** Handles a retired operation: the replies of a get, late ones included, may call for read repair. */
-    private void retired() {
-        if (operation == OperationCodes.REPAIR) {
-            repairs.ended((Repair) Objects.requireNonNull(attachment));
-        } else if (operation == OperationCodes.GET) {
-            accounting.retired(request, state);
-            reads.retired(keyHash, state);
-            final int stale = state.staleReplicas();
-            if (stale != 0) {
-                repairs.submit(repairOf(stale));
-            }
-        }
-    }
-
-    private Repair repairOf(final int staleReplicas) {
-        final byte[] key = request.copyOfKey();
-        return new Repair(
-                ByteBuffer.wrap(key),
-                key,
-                state.candidateValue().toByteArray(),
-                state.candidate().result() == ReplicaReply.TOMBSTONE,
-                state.candidate().timestamp(),
-                state.candidate().writerId(),
-                replicas.topology(),
-                staleReplicas,
-                nodes(staleReplicas));
-    }
-
-    /** The nodes of the replicas in a bit mask. */
-    private List<Node> nodes(final int mask) {
-        final List<Node> chosen = new ArrayList<>(replicaCount());
-        for (int i = 0; i < replicas.count(); i++) {
-            if ((mask & (1 << i)) != 0) {
-                chosen.add(node(i));
-            }
-        }
-        return chosen;
     }
 
     private int keptBytes() {
@@ -1217,11 +918,8 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     /** Clears everything, but keeps buffers of normal size. */
     private void clearOperation() {
         final int keptBytes = keptBytes();
-        if (keptForRepairBytes != 0) {
-            gate.endKeepForRepair(keptForRepairBytes);
-            keptForRepairBytes = 0;
-        }
-        attachment = null;
+        reads.clear();
+        answer.clear();
         observer = null;
         permit.clear();
         if (needsFullReset) {
@@ -1238,18 +936,18 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     // ---- facts for errors
 
     @Override
-    public byte operation() {
+    public OperationType operation() {
         return operation;
     }
 
     @Override
     public boolean isQueued() {
-        return isStoreShed || permit.isQueued();
+        return window.isQueued();
     }
 
     @Override
     public boolean isShed() {
-        return isStoreShed || (permit.isHeldBack() && state.decision() == Decision.DEADLINE);
+        return window.isShed();
     }
 
     @Override
@@ -1265,6 +963,11 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
     @Override
     public LastFailures failures() {
         return failures;
+    }
+
+    @Override
+    public long beginNs() {
+        return beginNs;
     }
 
     @Override

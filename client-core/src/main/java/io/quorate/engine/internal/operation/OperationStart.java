@@ -131,7 +131,7 @@ public final class OperationStart {
             final long timeoutNs,
             final DecisionHandler handler,
             final Object attachment) {
-        final byte operation = OperationCodes.GET;
+        final OperationType operation = OperationType.GET;
         QuorateException error = intent == Intent.LISTED
                 ? null
                 : admission.invalid(operation, false, key, keyOffset, keyLength, NO_BYTES, 0, 0);
@@ -170,7 +170,7 @@ public final class OperationStart {
             }
             slot.request().key(key, keyOffset, keyLength);
             slot.replicas(current, ringSlot, areHealthy, rosters(loop, current));
-            slot.planRead(current, ringSlot, areHealthy, keyHash, nowNs, loop);
+            slot.reads().plan(current, ringSlot, areHealthy, keyHash, nowNs, loop);
             slot.observeBy(WaitingCaller.observerOf(attachment));
             slot.describe(operation, keyLength);
             if (loop == null) {
@@ -187,7 +187,7 @@ public final class OperationStart {
 
     /** Starts or refuses a put or delete; see {@link Engine#begin}. A {@link Intent#NEW} one ignores {@code given}. */
     public long write(
-            final byte operation,
+            final OperationType operation,
             final Intent intent,
             final Version given,
             final byte[] key,
@@ -246,7 +246,7 @@ public final class OperationStart {
 
         try {
             final long nowNs = nowNs(loop);
-            final boolean isPut = operation == OperationCodes.PUT;
+            final boolean isPut = operation == OperationType.PUT;
             prepare(slot, operation, current.ring(), ringSlot, hasVersion, nowNs, timeoutNs);
             slot.request().key(key, keyOffset, keyLength);
             slot.request().value(value, valueOffset, isPut ? valueLength : 0, !isPut);
@@ -303,7 +303,7 @@ public final class OperationStart {
     }
 
     private @Nullable QuorateException unfitReplicas(
-            final byte operation,
+            final OperationType operation,
             final Intent intent,
             final Topology current,
             final int ringSlot,
@@ -328,7 +328,7 @@ public final class OperationStart {
     /** Counts an operation as in flight, and gives it a slot. Returns null if it was deferred or refused instead. */
     private @Nullable OperationSlot admit(
             final @Nullable Shard loop,
-            final byte operation,
+            final OperationType operation,
             final long bytes,
             final @Nullable Version resumed,
             final DecisionHandler handler,
@@ -358,7 +358,7 @@ public final class OperationStart {
 
     private void prepare(
             final OperationSlot slot,
-            final byte operation,
+            final OperationType operation,
             final RingSnapshot ring,
             final int ringSlot,
             final boolean hasVersion,
@@ -383,7 +383,7 @@ public final class OperationStart {
 
     private long deferOrRefuse(
             final boolean wasOpen,
-            final byte operation,
+            final OperationType operation,
             final @Nullable Version resumed,
             final DecisionHandler handler,
             final Object attachment) {
@@ -399,7 +399,7 @@ public final class OperationStart {
 
     /** A write that is {@code resumed} stays in doubt. */
     private long refuse(
-            final byte operation,
+            final OperationType operation,
             final QuorateException cause,
             final @Nullable Version resumed,
             final DecisionHandler handler,

@@ -175,8 +175,8 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
         }
     }
 
-    void dropCopies(final byte operation, final OperationAccounting accounting) {
-        if (!OperationCodes.isPhase(operation)) {
+    void dropCopies(final OperationType operation, final OperationAccounting accounting) {
+        if (!operation.isPhase()) {
             accounting.dropCopies(operation, buffer.array(), KEY_OFFSET, keyLength);
         }
     }

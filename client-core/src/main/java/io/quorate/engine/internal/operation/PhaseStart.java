@@ -90,7 +90,7 @@ public final class PhaseStart {
 
     /** Starts or refuses a phase. If this throws, nothing was sent, and the listener is not called. */
     public long begin(final byte[] key, final Phase phase, final long deadlineNs, final Listener listener) {
-        final byte operation = phase.onlyReads() ? OperationCodes.ATOMIC_GET : OperationCodes.ATOMIC_WRITE;
+        final OperationType operation = phase.onlyReads() ? OperationType.ATOMIC_GET : OperationType.ATOMIC_WRITE;
         final Topology current = topology.get();
         if (current == null) {
             return refuse(new NoNodesException("the client is not connected yet", ErrorDetails.TRANSIENT), listener);
@@ -210,7 +210,7 @@ public final class PhaseStart {
         if (current == null) {
             return KeyOutlook.NONE_SERVED;
         }
-        final int majority = setup.confirmCount(OperationCodes.ATOMIC_WRITE, current.ring());
+        final int majority = setup.confirmCount(OperationType.ATOMIC_WRITE, current.ring());
         return KeyOutlook.of(
                 current, majority, majority, !current.mayLackQuorum(majority) || !current.lacksQuorum(key, majority));
     }
@@ -220,7 +220,7 @@ public final class PhaseStart {
         final Topology current = topology.get();
         return current == null
                 || rounds < capacity()
-                || current.mayLackQuorum(setup.confirmCount(OperationCodes.ATOMIC_WRITE, current.ring()));
+                || current.mayLackQuorum(setup.confirmCount(OperationType.ATOMIC_WRITE, current.ring()));
     }
 
     /** Whether a phase waits on a stuck shard while another is free. */

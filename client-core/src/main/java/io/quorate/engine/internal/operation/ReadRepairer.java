@@ -111,7 +111,7 @@ public final class ReadRepairer implements Repairs {
         try {
             fill(slot, repair, current, nowNs);
             slot.answerTo(null, repair);
-            slot.describe(OperationCodes.REPAIR, 0);
+            slot.describe(OperationType.REPAIR, 0);
             slot.start(RepairMachine.INSTANCE, 0, nowNs);
         } catch (final Throwable fault) {
             slot.giveUp();

@@ -3,6 +3,10 @@ package io.quorate.engine.internal.operation;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.quorum.internal.OperationLimits;
+import io.quorate.quorum.internal.OperationState;
+import io.quorate.transport.Capabilities;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +44,28 @@ final class Replicas {
         if (newRostersByNode == null) {
             for (int i = 0; i < count; i++) {
                 rosters[i] = node(i).roster();
+            }
+        }
+    }
+
+    /** Tells the state of a machine which replicas move, and what unusual ones can do. */
+    void describeTo(final OperationState state, final boolean areHealthy) {
+        final Topology current = topology();
+        final int former = current.ring().formerReplicas(ringSlot);
+        if (former != 0) {
+            state.changing((1 << current.ring().replicaCount()) - 1, former);
+        }
+        for (int i = 0; !areHealthy && i < count; i++) {
+            final Node node = node(i);
+            final long capabilities = node.capabilities(current.quorate());
+            state.replica(
+                    i,
+                    nodeIndex(i),
+                    Capabilities.has(capabilities, Capabilities.WRITER_ID),
+                    Capabilities.has(capabilities, Capabilities.OWN_TIMESTAMPS),
+                    node.isUnhealthy());
+            if (!Capabilities.has(capabilities, Capabilities.READ_VERSION)) {
+                state.write().readWholeValues();
             }
         }
     }
@@ -84,6 +110,30 @@ final class Replicas {
             }
         }
         return topology().isWithdrawn();
+    }
+
+    /** Whether a ring that is newer than this epoch has none of them. */
+    boolean areAllReplacedIn(final @Nullable Topology current, final long epoch) {
+        if (current == null || current.ring().epoch() <= epoch) {
+            return false;
+        }
+        for (int i = 0; i < count; i++) {
+            if (current.ring().indexOf(node(i).name()) >= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The nodes of the replicas in a bit mask. */
+    List<Node> nodes(final int mask) {
+        final List<Node> chosen = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            if ((mask & (1 << i)) != 0) {
+                chosen.add(node(i));
+            }
+        }
+        return chosen;
     }
 
     int countUnhealthy() {

@@ -38,7 +38,7 @@ final class SlotTimes implements PhaseTimes.Replicas {
     void bookTo(final TimeAccount account, final boolean isOk, final long nowNs) {
         // A get may ask some replicas only for their version.
         final byte kind =
-                facts.operation() == OperationCodes.GET && facts.request().kind() == ReplicaRequest.READ_VERSION
+                facts.operation() == OperationType.GET && facts.request().kind() == ReplicaRequest.READ_VERSION
                         ? ReplicaRequest.READ
                         : facts.request().kind();
         if (isOk) {

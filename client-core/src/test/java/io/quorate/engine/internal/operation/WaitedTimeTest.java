@@ -13,7 +13,7 @@ import io.quorate.version.Version;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class WaitedTimeTest {
 
@@ -22,15 +22,8 @@ class WaitedTimeTest {
     private static final Version SENT = new Version(1, 2);
 
     @ParameterizedTest
-    @ValueSource(
-            bytes = {
-                OperationCodes.GET,
-                OperationCodes.PUT,
-                OperationCodes.DELETE,
-                OperationCodes.ATOMIC_GET,
-                OperationCodes.ATOMIC_WRITE
-            })
-    void shouldChangeOnlyTheTimeWhenAnErrorComesFromOutside(final byte operation) {
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REPAIR")
+    void shouldChangeOnlyTheTimeWhenAnErrorComesFromOutside(final OperationType operation) {
         for (final int decision : List.of(Decision.DEADLINE, Decision.CANCELLED)) {
             final QuorateException expected = Failures.fromOutside(operation, decision, SENT, WAITED_NS, "it is stuck");
 
@@ -75,12 +68,12 @@ class WaitedTimeTest {
     @Test
     void shouldMakeNoCopyWhenAnErrorNamesTheRightTimeOrNone() {
         for (final QuorateException error :
-                List.of(timeoutAfter(WAITED_NS), Failures.dropped(OperationCodes.PUT, SENT))) {
+                List.of(timeoutAfter(WAITED_NS), Failures.dropped(OperationType.PUT, SENT))) {
             assertSame(error, WaitedTime.restate(error, WAITED_NS));
         }
     }
 
     private static QuorateException timeoutAfter(final long ns) {
-        return Failures.fromOutside(OperationCodes.ATOMIC_WRITE, Decision.DEADLINE, null, ns, "it is stuck");
+        return Failures.fromOutside(OperationType.ATOMIC_WRITE, Decision.DEADLINE, null, ns, "it is stuck");
     }
 }

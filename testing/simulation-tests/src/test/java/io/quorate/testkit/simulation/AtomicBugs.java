@@ -39,7 +39,7 @@ final class AtomicBugs {
             bug(
                     "PLAIN_PUT_ON_ATOMIC_KEY",
                     seed("atomic", 0),
-                    in("Admission", "operation == OperationCodes.GET || isPurge ? null", "true ? null"),
+                    in("Admission", "operation == OperationType.GET || isPurge ? null", "true ? null"),
                     in("RequestValidator", "&& admitsName(request, reply)", "")),
             bug(
                     "BALLOT_SHOWN_AS_VERSION",

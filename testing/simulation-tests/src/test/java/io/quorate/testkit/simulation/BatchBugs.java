@@ -89,7 +89,7 @@ final class BatchBugs {
             bug(
                     "LOST_QUORUM_NOT_NOTICED",
                     seed("batchesAsSingles", 16),
-                    in("ChunkSlot", ": agreement.isPossibleAmong(others))", ": true)")),
+                    in("ChunkPhase", "agreement.isPossibleAmong(replicas)", "true")),
             bug(
                     "LOST_VALUE_NOT_FETCHED",
                     seed("batchesAsSingles", 192),

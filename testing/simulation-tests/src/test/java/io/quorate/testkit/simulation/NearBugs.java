@@ -42,7 +42,7 @@ final class NearBugs {
             bug(
                     "OWN_CHANGE_IGNORED",
                     script(NearScriptsTest.class, "shouldDropACopyBeforeItsCallerResumesWhenItsOwnClientWrites"),
-                    in("OperationAccounting", "|| operation == OperationCodes.ATOMIC_WRITE", "")),
+                    in("OperationAccounting", "|| operation == OperationType.ATOMIC_WRITE", "")),
             bug(
                     "WALL_CLOCK_IGNORED",
                     script(NearScriptsTest.class, "shouldEndACopyWhenEitherClockSaysSo"),
