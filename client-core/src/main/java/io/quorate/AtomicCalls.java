@@ -141,7 +141,7 @@ record AtomicCalls(
     }
 
     AtomicEngine engine() {
-        return calls.engine().part(AtomicEngine.class);
+        return calls.engine().parts().atomic();
     }
 
     byte[] key(final String key) {

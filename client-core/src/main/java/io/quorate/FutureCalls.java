@@ -8,7 +8,6 @@ import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.PlainBatch;
 import io.quorate.call.internal.ResultReader;
 import io.quorate.call.internal.Values;
-import io.quorate.engine.internal.operation.NewVersions;
 import io.quorate.error.ClockSkewException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.internal.ErrorKeys;
@@ -151,13 +150,13 @@ record FutureCalls(Calls calls, boolean isBlocking) {
     }
 
     boolean newVersionNeedsRead(final byte[] key) {
-        return calls.engine().part(NewVersions.class).needsRead(key);
+        return calls.engine().parts().newVersions().needsRead(key);
     }
 
     Version versionAbove(final Version present, final byte[] key) {
-        final Version next = calls.engine().part(NewVersions.class).above(present);
+        final Version next = calls.engine().parts().newVersions().above(present);
         if (next == null) {
-            final boolean isOfKey = calls.engine().part(NewVersions.class).above(Version.NONE) != null;
+            final boolean isOfKey = calls.engine().parts().newVersions().above(Version.NONE) != null;
             throw ErrorKeys.attach(
                     new ClockSkewException(
                             isOfKey

@@ -11,7 +11,6 @@ import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
-import io.quorate.engine.internal.operation.NewVersions;
 import io.quorate.error.ClockSkewException;
 import io.quorate.metrics.MetricsView;
 import io.quorate.metrics.OperationKind;
@@ -797,7 +796,7 @@ public final class QuorateClient implements AutoCloseable {
 
     /** {@return what decides between this client's writes and those of others; {@link WriteOrder#CLOCK} if that holds for any key} */
     public WriteOrder writeOrder() {
-        return calls.engine().part(NewVersions.class).order();
+        return calls.engine().parts().newVersions().order();
     }
 
     /** {@return N, R, W and the level in use; what the cluster decides has its default until the client is connected} */

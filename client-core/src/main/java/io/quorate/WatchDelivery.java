@@ -81,8 +81,8 @@ final class WatchDelivery<T> implements Watch, CopyReads.Handler {
             final long timeoutNs,
             final Subject<T> subject,
             final WatchListener<? super T> listener) {
-        final AtomicEngine engine = calls.engine().part(AtomicEngine.class);
-        final KeyWatches watches = calls.engine().part(KeyWatches.class);
+        final AtomicEngine engine = calls.engine().parts().atomic();
+        final KeyWatches watches = calls.engine().parts().watches();
         engine.checkKey(key);
         final WatchDelivery<T> watch =
                 new WatchDelivery<>(subject, listener, watches.listeners(), engine::isRunning, KeyText.of(key));

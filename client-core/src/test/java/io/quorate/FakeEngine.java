@@ -10,6 +10,7 @@ import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.Engine;
+import io.quorate.engine.internal.EngineParts;
 import io.quorate.engine.internal.OpenBatches;
 import io.quorate.engine.internal.StartHandler;
 import io.quorate.engine.internal.bulk.BulkBudgets;
@@ -237,8 +238,23 @@ final class FakeEngine implements Engine {
     }
 
     @Override
-    public <T> T part(final Class<T> type) {
-        return type.cast(type.isInstance(gate) ? gate : type.isInstance(budgets) ? budgets : batches);
+    public AdmissionGate gate() {
+        return gate;
+    }
+
+    @Override
+    public OpenBatches batches() {
+        return batches;
+    }
+
+    @Override
+    public BulkBudgets budgets() {
+        return budgets;
+    }
+
+    @Override
+    public EngineParts parts() {
+        throw new UnsupportedOperationException("this engine runs only plain calls");
     }
 
     /** Those of a client that has seen replies, so that a batch does not begin with one key. */

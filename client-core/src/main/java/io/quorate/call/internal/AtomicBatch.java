@@ -53,7 +53,7 @@ public final class AtomicBatch<T, R> extends Batch<T, R> {
             final BatchTimeout timeout,
             final @Nullable Executor executor) {
         super(calls, action.kind(), action.name(), entries, timeout, executor);
-        this.atomic = calls.engine().part(AtomicEngine.class);
+        this.atomic = calls.engine().parts().atomic();
         this.action = action;
     }
 

@@ -142,12 +142,12 @@ public abstract class Batch<T, R> extends CallFuture<R> {
         this.kind = kind;
         this.entries = entries;
         this.timeout = timeout;
-        this.batches = calls.engine().part(OpenBatches.class);
+        this.batches = calls.engine().batches();
         this.window = new BatchWindow(
                 calls.batchConcurrency(),
                 calls.gate().maxOperations(),
                 calls.gate().maxBytes());
-        final BulkBudgets budgets = calls.engine().part(BulkBudgets.class);
+        final BulkBudgets budgets = calls.engine().budgets();
         this.turns = new BatchTurns(
                 onlyReads() ? budgets.reads() : budgets.writes(),
                 entries,

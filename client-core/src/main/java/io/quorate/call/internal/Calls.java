@@ -162,7 +162,7 @@ public record Calls(Engine engine, Env env, Faults faults, long requestTimeoutNs
 
     /** {@return where blocking callers wait for capacity} */
     public AdmissionGate gate() {
-        return engine.part(AdmissionGate.class);
+        return engine.gate();
     }
 
     int quorumOf(final OperationKind kind) {

@@ -3,8 +3,8 @@ package io.quorate.call.internal;
 import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.Chunk;
 import io.quorate.engine.internal.DecisionHandler;
-import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.node.ReadObserver;
+import io.quorate.engine.internal.slot.OperationIds;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
 import java.util.Objects;
@@ -213,7 +213,7 @@ public final class PlainBatch<T, R> extends Batch<T, R> {
                 endPortion(Integer.MAX_VALUE);
                 throw fault;
             }
-            if (id != Engine.NO_OPERATION) {
+            if (id != OperationIds.NONE) {
                 onStarted();
                 return true;
             }

@@ -4,8 +4,11 @@ import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
+import io.quorate.engine.internal.bulk.BulkBudgets;
 import io.quorate.engine.internal.observe.SlowBatch;
 import io.quorate.engine.internal.observe.TraceSource;
+import io.quorate.engine.internal.slot.AdmissionGate;
+import io.quorate.engine.internal.slot.OperationIds;
 import io.quorate.engine.internal.window.SizeClass;
 import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.internal.ClientMetrics;
@@ -26,9 +29,6 @@ import java.util.List;
  * inside another on the same thread runs after that has returned, and possibly before the method that started the operation returns.
  */
 public interface Engine {
-
-    /** Returned for an operation that was decided before it had an id. */
-    long NO_OPERATION = 0;
 
     /**
      * Starts connecting to the cluster.
@@ -51,7 +51,7 @@ public interface Engine {
      * @param timeoutNs timeout of the operation, from now
      * @param handler called once
      * @param attachment passed to the handler
-     * @return id of the operation for {@link #cancel}, or {@link #NO_OPERATION}
+     * @return id of the operation for {@link #cancel}, or {@link OperationIds#NONE}
      */
     long begin(
             OperationKind kind,
@@ -77,7 +77,7 @@ public interface Engine {
      * @param timeoutNs timeout of the operation, from now
      * @param handler called once
      * @param attachment passed to the handler
-     * @return id of the operation for {@link #cancel}, or {@link #NO_OPERATION}
+     * @return id of the operation for {@link #cancel}, or {@link OperationIds#NONE}
      */
     long resume(
             OperationKind kind,
@@ -96,7 +96,7 @@ public interface Engine {
      * @param timeoutNs timeout of the operation, from now
      * @param handler called once
      * @param attachment passed to the handler
-     * @return id of the operation for {@link #cancel}, or {@link #NO_OPERATION}
+     * @return id of the operation for {@link #cancel}, or {@link OperationIds#NONE}
      */
     long purge(byte[] key, Version version, long timeoutNs, DecisionHandler handler, Object attachment);
 
@@ -107,7 +107,7 @@ public interface Engine {
      * @param timeoutNs timeout of the operation, from now
      * @param handler called once
      * @param attachment passed to the handler
-     * @return id of the operation for {@link #cancel}, or {@link #NO_OPERATION}
+     * @return id of the operation for {@link #cancel}, or {@link OperationIds#NONE}
      */
     long getConfirmed(byte[] key, long timeoutNs, DecisionHandler handler, Object attachment);
 
@@ -126,10 +126,10 @@ public interface Engine {
      *
      * @param chunk the keys, which are copied before it returns
      * @param timeoutNs timeout of each key, from now
-     * @return id of the operation for {@link #cancel}, or {@link #NO_OPERATION} if it has taken no key
+     * @return id of the operation for {@link #cancel}, or {@link OperationIds#NONE} if it has taken no key
      */
     default long beginChunk(final Chunk chunk, final long timeoutNs) {
-        return NO_OPERATION;
+        return OperationIds.NONE;
     }
 
     /** Captures the context of a batch's caller, on that thread. */
@@ -209,17 +209,17 @@ public interface Engine {
      */
     void close(long drainNs);
 
-    /**
-     * Finds an internal part of this engine, for the client that is built on it. Parts can change in any release.
-     *
-     * @param <T> the part
-     * @param type its class
-     * @return the part
-     * @throws UnsupportedOperationException if this engine has none
-     */
-    default <T> T part(final Class<T> type) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no " + type.getSimpleName());
-    }
+    /** {@return where callers wait for capacity} */
+    AdmissionGate gate();
+
+    /** {@return the batches that a close waits for} */
+    OpenBatches batches();
+
+    /** {@return how many bytes of bulk work may be under way} */
+    BulkBudgets budgets();
+
+    /** {@return what atomic keys, scans and local copies are built on} */
+    EngineParts parts();
 
     /** {@return whether so many nodes are healthy that some keys may have a quorum of this size} */
     default boolean mayHaveQuorum(final int quorum) {

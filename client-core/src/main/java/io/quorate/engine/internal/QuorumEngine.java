@@ -118,7 +118,6 @@ public final class QuorumEngine implements Engine {
     private final Feeds feeds;
     private final Scans scans;
     private volatile Runnable endUpkeep = () -> {};
-    private final CopyReads copyReads;
     private final KeyWatches watches;
     private final RingManager rings;
     private final Heartbeat heartbeat;
@@ -131,7 +130,7 @@ public final class QuorumEngine implements Engine {
     private final SendWindows windows;
     private final Overload overload;
     private final Stamps stamps;
-    private final NewVersions newVersions;
+    private final EngineParts parts;
     private final GuardedListener listener;
     private final SlowCalls slow;
 
@@ -202,7 +201,7 @@ public final class QuorumEngine implements Engine {
                 env, stamps, attemptTimeoutNs, metrics, listener, topology, feeds.copies(), overload, slow);
         final OperationSetup setup =
                 new OperationSetup(config, replication, protocol, env, admission, stamps, accounting);
-        this.newVersions = new NewVersions(replication, topology, setup, env);
+        final NewVersions newVersions = new NewVersions(replication, topology, setup, env);
         this.repairer = new ReadRepairer(
                 repairQueue,
                 attemptTimeoutNs,
@@ -250,7 +249,7 @@ public final class QuorumEngine implements Engine {
         this.atomic = newAtomicEngine(config, accounting);
         watchOverload();
         gate.explainBy(overload);
-        this.copyReads = new CopyReads(env, start, atomic);
+        final CopyReads copyReads = new CopyReads(env, start, atomic);
         this.watches = new KeyWatches(env, feeds, copyReads);
         this.scans = new Scans(env, topology, transport, listener, slow);
 
@@ -259,6 +258,8 @@ public final class QuorumEngine implements Engine {
         this.heartbeat = new Heartbeat(
                 shards, rings, repairer, reads, atomic, batches, feeds, scans, watches, overload, listener, env);
         this.watchdog = new Watchdog(shards.stuck(), atomic, heartbeat, gate, stuckThreads, env);
+        this.parts = new EngineParts(
+                atomic, start, newVersions, feeds, scans, copyReads, watches, rings, overload.pressure());
 
         makeSlots(setup, retryBudget, reads, accounting);
     }
@@ -646,35 +647,23 @@ public final class QuorumEngine implements Engine {
     }
 
     @Override
-    public <T> T part(final Class<T> type) {
-        if (type.isInstance(atomic)) {
-            return type.cast(atomic);
-        }
-        if (type.isInstance(gate)) {
-            return type.cast(gate);
-        }
+    public AdmissionGate gate() {
+        return gate;
+    }
 
-        if (type.isInstance(batches)) {
-            return type.cast(batches);
-        }
-        if (type.isInstance(budgets)) {
-            return type.cast(budgets);
-        }
-        for (final Object part : List.of(
-                start,
-                newVersions,
-                feeds,
-                scans,
-                copyReads,
-                watches,
-                rings,
-                overload.pressure(),
-                atomic.background())) {
-            if (type.isInstance(part)) {
-                return type.cast(part);
-            }
-        }
-        return Engine.super.part(type);
+    @Override
+    public OpenBatches batches() {
+        return batches;
+    }
+
+    @Override
+    public BulkBudgets budgets() {
+        return budgets;
+    }
+
+    @Override
+    public EngineParts parts() {
+        return parts;
     }
 
     @Override

@@ -29,8 +29,8 @@ public final class BulkCalls {
 
     public BulkCalls(final Calls calls, final long timeoutNs) {
         this.calls = calls;
-        this.scans = calls.engine().part(Scans.class);
-        this.budgets = calls.engine().part(BulkBudgets.class);
+        this.scans = calls.engine().parts().scans();
+        this.budgets = calls.engine().budgets();
         this.timeoutNs = timeoutNs;
     }
 

@@ -2,7 +2,6 @@ package io.quorate.scan.internal;
 
 import io.quorate.call.internal.Calls;
 import io.quorate.engine.internal.ring.FoundCluster;
-import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.engine.internal.scan.Scans;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -53,8 +52,8 @@ public final class CursorWalk implements Walk {
     }
 
     private @Nullable UUID clusterId() {
-        final Scans.OwnCluster own = calls.engine().part(Scans.class).ownCluster();
-        final FoundCluster found = calls.engine().part(RingManager.class).found();
+        final Scans.OwnCluster own = calls.engine().parts().scans().ownCluster();
+        final FoundCluster found = calls.engine().parts().rings().found();
         return own != null ? own.id() : found == null ? null : found.history();
     }
 

@@ -5,12 +5,10 @@ import io.quorate.call.internal.Values;
 import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.atomic.AtomicCall;
-import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.atomic.LeaseGuard;
 import io.quorate.engine.internal.atomic.LeaseQueue;
 import io.quorate.engine.internal.bulk.BulkBudget;
 import io.quorate.engine.internal.operation.OperationStart;
-import io.quorate.engine.internal.scan.Scans;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
@@ -53,7 +51,7 @@ final class KeyGets {
         this.calls = calls;
         this.query = query;
         this.bulk = new BulkCalls(calls, query.timeoutNs());
-        this.retries = new Retries(calls.engine().part(Scans.class), calls.env());
+        this.retries = new Retries(calls.engine().parts().scans(), calls.env());
     }
 
     int maxAtOnce() {
@@ -118,7 +116,7 @@ final class KeyGets {
                 result.completeExceptionally(e);
             }
         };
-        final OperationStart start = calls.engine().part(OperationStart.class);
+        final OperationStart start = calls.engine().parts().start();
         if (open.valueBytes > 0) {
             start.expect(open.key, (int) open.valueBytes);
         }
@@ -153,32 +151,30 @@ final class KeyGets {
 
     private CompletableFuture<Optional<FoundKey>> getAtomic(final byte[] key) {
         final CompletableFuture<Optional<FoundKey>> result = new CompletableFuture<>();
-        calls.engine()
-                .part(AtomicEngine.class)
-                .beginUnchecked(key, Changes.GET, query.timeoutNs(), new AtomicCall.Handler() {
-                    @Override
-                    public void onVerdict(final Verdict verdict) {
-                        try {
-                            result.complete(Optional.ofNullable(verdict.after())
-                                    .filter(entry -> !LeaseQueue.isQueue(key, entry.value()))
-                                    .filter(entry -> query.showsLeases() || !LeaseGuard.isLease(entry))
-                                    .map(entry -> new FoundKey(
-                                            true,
-                                            key,
-                                            query.wantsValues() ? entry.value().clone() : null,
-                                            entry.value().length,
-                                            entry.version(),
-                                            entry.expiresAtMs())));
-                        } catch (final OutOfMemoryError e) {
-                            result.completeExceptionally(e);
-                        }
-                    }
+        calls.engine().parts().atomic().beginUnchecked(key, Changes.GET, query.timeoutNs(), new AtomicCall.Handler() {
+            @Override
+            public void onVerdict(final Verdict verdict) {
+                try {
+                    result.complete(Optional.ofNullable(verdict.after())
+                            .filter(entry -> !LeaseQueue.isQueue(key, entry.value()))
+                            .filter(entry -> query.showsLeases() || !LeaseGuard.isLease(entry))
+                            .map(entry -> new FoundKey(
+                                    true,
+                                    key,
+                                    query.wantsValues() ? entry.value().clone() : null,
+                                    entry.value().length,
+                                    entry.version(),
+                                    entry.expiresAtMs())));
+                } catch (final OutOfMemoryError e) {
+                    result.completeExceptionally(e);
+                }
+            }
 
-                    @Override
-                    public void onError(final QuorateException error) {
-                        result.completeExceptionally(error);
-                    }
-                });
+            @Override
+            public void onError(final QuorateException error) {
+                result.completeExceptionally(error);
+            }
+        });
         return result;
     }
 }

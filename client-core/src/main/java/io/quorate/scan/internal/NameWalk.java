@@ -73,7 +73,7 @@ final class NameWalk implements Walk {
 
     NameWalk(final Calls calls, final NameLister lister, final ScanQuery query) {
         this.calls = calls;
-        this.scans = calls.engine().part(Scans.class);
+        this.scans = calls.engine().parts().scans();
         this.source = lister.list(calls.engine().replication(), calls.env());
         this.query = query;
         this.retries = new Retries(scans, calls.env());

@@ -3,7 +3,6 @@ package io.quorate.scan.internal;
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.ReadFuture;
-import io.quorate.engine.internal.scan.Scans;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.IncompleteDeleteException;
@@ -197,7 +196,7 @@ public final class PrefixDeletion implements AutoCloseable {
                 }
             }
             final CompletableFuture<Boolean> pause = new CompletableFuture<>();
-            calls.engine().part(Scans.class).after(pauseNs, () -> pause.complete(true));
+            calls.engine().parts().scans().after(pauseNs, () -> pause.complete(true));
             await(pause);
             attempt = delete.start.get();
         }

@@ -44,7 +44,7 @@ public final class RingWalk implements Walk {
 
     public RingWalk(final Calls calls, final PageSource source, final ScanQuery query, final TokenSpan span) {
         this.calls = calls;
-        this.scans = calls.engine().part(Scans.class);
+        this.scans = calls.engine().parts().scans();
         this.source = source;
         this.query = query;
         this.retries = new Retries(scans, calls.env());

@@ -3,7 +3,6 @@ package io.quorate.scan.internal;
 import io.quorate.call.internal.Calls;
 import io.quorate.engine.internal.observe.SlowCalls;
 import io.quorate.engine.internal.observe.TimeAccount;
-import io.quorate.engine.internal.scan.Scans;
 import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.SlowCall;
 import io.quorate.metrics.SlowCall.Cause;
@@ -27,7 +26,7 @@ final class SlowPage {
     private @Nullable PageRound round;
 
     SlowPage(final Calls calls, final ScanQuery query) {
-        this.slow = calls.engine().part(Scans.class).slowCalls();
+        this.slow = calls.engine().parts().scans().slowCalls();
         this.env = calls.env();
         this.query = query;
         this.beganNs = env.nowNs();

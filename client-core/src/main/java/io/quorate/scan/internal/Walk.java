@@ -33,7 +33,7 @@ public interface Walk extends AutoCloseable {
      * @throws UnsupportedException if they have no order, and the range is not the whole ring
      */
     static Walk start(final Calls calls, final ScanQuery query, final TokenSpan span) {
-        final Scans scans = calls.engine().part(Scans.class);
+        final Scans scans = calls.engine().parts().scans();
         final NameLister names = scans.names();
         if (names == null) {
             return new RingWalk(calls, scans.pages(), query, span);

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.engine.internal.slot.OperationIds;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
@@ -48,7 +49,7 @@ class AdmissionTest {
             assertFalse(error.retryable());
             assertEquals(NOT_APPLIED, error.outcome());
             assertNull(error.version());
-            assertEquals(QuorumEngine.NO_OPERATION, outcome.name);
+            assertEquals(OperationIds.NONE, outcome.name);
             assertFalse(outcome.exists);
             assertEquals("", outcome.value);
         }

@@ -16,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.engine.internal.slot.OperationIds;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.metrics.Counter;
@@ -405,7 +406,7 @@ class EngineOperationTest {
         before.assertOk();
         final Outcome after = rig.get(KEY);
         rig.engine().cancel(before.name);
-        rig.engine().cancel(QuorumEngine.NO_OPERATION);
+        rig.engine().cancel(OperationIds.NONE);
         rig.engine().cancel(Long.MAX_VALUE);
         after.assertUndecided();
         assertNotEquals(before.name, after.name, "a slot that is used again has another name");

@@ -38,9 +38,9 @@ final class EntryTable<R> {
     EntryTable(final Calls calls, final LocalCopies.Options options, final byte[] prefix) {
         this.options = options;
         this.env = calls.env();
-        this.engine = calls.engine().part(AtomicEngine.class);
-        this.feeds = calls.engine().part(Feeds.class);
-        this.reads = calls.engine().part(CopyReads.class);
+        this.engine = calls.engine().parts().atomic();
+        this.feeds = calls.engine().parts().feeds();
+        this.reads = calls.engine().parts().copyReads();
         this.entries = Caffeine.newBuilder()
                 .executor(Runnable::run)
                 .maximumWeight(options.maxBytes())

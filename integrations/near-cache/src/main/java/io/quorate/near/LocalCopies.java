@@ -69,7 +69,7 @@ final class LocalCopies<R> {
         this.reader = reader;
         this.prefix = calls.encode("prefix", options.prefix());
         this.env = calls.env();
-        this.engine = calls.engine().part(AtomicEngine.class);
+        this.engine = calls.engine().parts().atomic();
         this.blocking = new BlockingCalls(calls, BlockingCalls.MARGIN_NS);
         checkQuorums();
         this.table = new EntryTable<>(calls, options, prefix);

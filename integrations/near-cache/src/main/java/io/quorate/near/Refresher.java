@@ -1,11 +1,9 @@
 package io.quorate.near;
 
 import io.quorate.call.internal.Calls;
-import io.quorate.engine.internal.BackgroundCalls;
 import io.quorate.engine.internal.OpenBatches;
 import io.quorate.engine.internal.feed.Feeds;
 import io.quorate.engine.internal.feed.Refresh;
-import io.quorate.engine.internal.window.ClientPressure;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,8 +46,8 @@ final class Refresher<R> {
         this.calls = calls;
         this.options = options;
         this.table = table;
-        this.feeds = calls.engine().part(Feeds.class);
-        this.timers = calls.engine().part(OpenBatches.class);
+        this.feeds = calls.engine().parts().feeds();
+        this.timers = calls.engine().batches();
     }
 
     void check(final Object name, final NearEntry<R> entry) {
@@ -88,7 +86,7 @@ final class Refresher<R> {
 
     /** Null if it rests until a hit asks. */
     private synchronized @Nullable Turn takeTurn() {
-        if (table.isClosed() || calls.engine().part(ClientPressure.class).holdsCallsBack()) {
+        if (table.isClosed() || calls.engine().parts().pressure().holdsCallsBack()) {
             urgent.clear();
             routine.clear();
         }
@@ -116,7 +114,7 @@ final class Refresher<R> {
         final long pauseNs = Math.max(GATHERING_NS, loads.size() * turn.pausePerKeyNs());
         final CompletableFuture<Boolean> batch =
                 LoadBatch.of(calls, options, loads).start();
-        calls.engine().part(BackgroundCalls.class).cancelAtClose(batch);
+        calls.engine().parts().atomic().background().cancelAtClose(batch);
         final var unused = batch.whenComplete(
                 (hasSucceeded, fault) -> continueAfter(fault == null && hasSucceeded ? pauseNs : AFTER_FAILURE_NS));
     }

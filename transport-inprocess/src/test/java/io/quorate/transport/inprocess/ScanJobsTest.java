@@ -141,7 +141,8 @@ final class ScanJobsTest {
     void shouldTellTheSameCountWhenARangeMovesPastForeignKeys() {
         try (EmbeddedCluster single = EmbeddedCluster.start(1)) {
             single.client().putAll(entries("secret/", 50, 1));
-            final Scans scans = ClientAccess.callsOf(single.client()).engine().part(Scans.class);
+            final Scans scans =
+                    ClientAccess.callsOf(single.client()).engine().parts().scans();
             final Topology ring = Objects.requireNonNull(scans.topology());
 
             for (long part = 0; part < 8; part++) {

@@ -7,7 +7,6 @@ import io.quorate.cli.internal.data.SafeText;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.engine.internal.atomic.AtomicCall;
-import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.atomic.LeaseGuard;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Entry;
@@ -39,7 +38,8 @@ final class LeaseBreak {
     private static Verdict change(final Calls calls, final byte[] key) {
         final CompletableFuture<Verdict> end = new CompletableFuture<>();
         calls.engine()
-                .part(AtomicEngine.class)
+                .parts()
+                .atomic()
                 .change(key, null, LeaseGuard.BREAK, calls.requestTimeoutNs(), new AtomicCall.Handler() {
                     @Override
                     public void onVerdict(final Verdict verdict) {

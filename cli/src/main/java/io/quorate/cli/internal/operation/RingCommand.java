@@ -15,7 +15,6 @@ import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.RingHealth;
-import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.error.ConnectionFailedException;
 import io.quorate.internal.files.BuildCommit;
 import io.quorate.internal.files.ReleaseNumber;
@@ -206,7 +205,8 @@ public final class RingCommand implements Callable<Integer> {
                         + (node.lastProblem() == null ? "" : ": " + OptionNames.in(node.lastProblem()))));
         ClientAccess.callsOf(client)
                 .engine()
-                .part(RingManager.class)
+                .parts()
+                .rings()
                 .limiterWarnings()
                 .forEach((name, warning) -> out.println("limits   " + name + "  " + warning));
     }

@@ -53,7 +53,7 @@ final class StopCheck {
         if (!NodeStatuses.isRingHealthy(client)) {
             return StopVerdict.never("the ring has a problem");
         }
-        final RingManager rings = ClientAccess.callsOf(client).engine().part(RingManager.class);
+        final RingManager rings = ClientAccess.callsOf(client).engine().parts().rings();
         return new StopCheck(view, ring, !rings.limiterWarnings().isEmpty()).verdict();
     }
 

@@ -1,8 +1,8 @@
 package io.quorate.engine.internal.atomic;
 
-import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.operation.PhaseStart;
+import io.quorate.engine.internal.slot.OperationIds;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -42,7 +42,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
 
     private Timers.@Nullable Timer timer;
 
-    private long phaseId = Engine.NO_OPERATION;
+    private long phaseId = OperationIds.NONE;
 
     /** The phase whose result has not come. That of any other was given up, and is ignored. */
     private @Nullable OpenPhase openPhase;
@@ -261,7 +261,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         } else {
             permit.onFailure(drivers.phases.outlookOf(key), ended.deadlineNs, nowNs());
         }
-        phaseId = Engine.NO_OPERATION;
+        phaseId = OperationIds.NONE;
         setOpenPhase(null);
         drivers.learn(result);
         drivers.due(this);
@@ -307,7 +307,7 @@ final class KeyDriver extends Chain.Link<KeyDriver> implements KeyEffects {
         setOpenPhase(null);
         untaken = null;
         drivers.phases.cancel(phaseId);
-        phaseId = Engine.NO_OPERATION;
+        phaseId = OperationIds.NONE;
     }
 
     @Override

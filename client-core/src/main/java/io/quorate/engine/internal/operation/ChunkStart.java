@@ -1,12 +1,12 @@
 package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.Chunk;
-import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.AdmissionGate;
+import io.quorate.engine.internal.slot.OperationIds;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.window.KeySizes;
 import io.quorate.engine.internal.window.SizeClass;
@@ -65,14 +65,14 @@ public final class ChunkStart {
         this.accounting = accounting;
     }
 
-    /** See {@link Engine#takesChunks}. */
+    /** See {@code Engine.takesChunks}. */
     public boolean takes(final OperationKind kind) {
         final Topology current = topology.get();
         final boolean asksAllAtOnce = kind != OperationKind.GET || reads.asksAll();
         return asksAllAtOnce && current != null && current.areAllQuorateNodes();
     }
 
-    /** See {@link Engine#beginChunk}. */
+    /** See {@code Engine.beginChunk}. */
     public long begin(final Chunk chunk, final long timeoutNs) {
         final ChunkSlot slot = takes(chunk.kind())
                         && (running.get() || chunk.mayStartWhileClosing())
@@ -80,9 +80,9 @@ public final class ChunkStart {
                 ? slots.acquire()
                 : null;
         if (slot == null) {
-            return Engine.NO_OPERATION;
+            return OperationIds.NONE;
         }
-        long id = Engine.NO_OPERATION;
+        long id = OperationIds.NONE;
         try {
             final ChunkKeys keys = slot.keys();
             fill(keys, chunk, timeoutNs);
@@ -91,7 +91,7 @@ public final class ChunkStart {
             }
             return id;
         } finally {
-            if (id == Engine.NO_OPERATION) {
+            if (id == OperationIds.NONE) {
                 slot.clear();
                 slots.release(slot);
             }

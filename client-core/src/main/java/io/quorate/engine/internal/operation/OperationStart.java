@@ -1,7 +1,6 @@
 package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.DecisionHandler;
-import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.node.CurrentReplication;
@@ -10,6 +9,7 @@ import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.AdmissionGate;
+import io.quorate.engine.internal.slot.OperationIds;
 import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
@@ -122,7 +122,7 @@ public final class OperationStart {
         }
     }
 
-    /** Starts or refuses a get; see {@link Engine#begin}. */
+    /** Starts or refuses a get; see {@code Engine.begin}. */
     public long get(
             final Intent intent,
             final byte[] key,
@@ -155,7 +155,7 @@ public final class OperationStart {
         }
         final OperationSlot slot = admit(loop, operation, keyLength, null, handler, attachment);
         if (slot == null) {
-            return Engine.NO_OPERATION;
+            return OperationIds.NONE;
         }
 
         try {
@@ -185,7 +185,7 @@ public final class OperationStart {
         }
     }
 
-    /** Starts or refuses a put or delete; see {@link Engine#begin}. A {@link Intent#NEW} one ignores {@code given}. */
+    /** Starts or refuses a put or delete; see {@code Engine.begin}. A {@link Intent#NEW} one ignores {@code given}. */
     public long write(
             final OperationType operation,
             final Intent intent,
@@ -241,7 +241,7 @@ public final class OperationStart {
         final long bytes = (long) keyLength + valueLength;
         final OperationSlot slot = admit(loop, operation, bytes, resumed, handler, attachment);
         if (slot == null) {
-            return Engine.NO_OPERATION;
+            return OperationIds.NONE;
         }
 
         try {
@@ -388,7 +388,7 @@ public final class OperationStart {
             final DecisionHandler handler,
             final Object attachment) {
         return WaitingCaller.tryDefer(attachment)
-                ? Engine.NO_OPERATION
+                ? OperationIds.NONE
                 : refuse(operation, gate.refusal(attachment, wasOpen), resumed, handler, attachment);
     }
 
@@ -415,6 +415,6 @@ public final class OperationStart {
                 listener.onHandlerFault(fault);
             }
         });
-        return Engine.NO_OPERATION;
+        return OperationIds.NONE;
     }
 }

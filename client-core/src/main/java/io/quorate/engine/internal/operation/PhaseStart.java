@@ -2,12 +2,12 @@ package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
-import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.NodeClock;
 import io.quorate.engine.internal.node.ReadObserver;
 import io.quorate.engine.internal.node.Topology;
+import io.quorate.engine.internal.slot.OperationIds;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
@@ -251,6 +251,6 @@ public final class PhaseStart {
 
     private static long refuse(final QuorateException error, final Listener listener) {
         listener.onEnd(new PhaseResult.Failed(error, false));
-        return Engine.NO_OPERATION;
+        return OperationIds.NONE;
     }
 }

@@ -129,7 +129,7 @@ final class AtomicScriptsTest {
     /** Runs an operation of the client. Returns its {@link Verdict}, or its error. */
     private Object call(final BiConsumer<AtomicEngine, AtomicCall.Handler> start) {
         final List<Object> ends = new ArrayList<>();
-        start.accept(cluster.clients().get(0).engine().part(AtomicEngine.class), new AtomicCall.Handler() {
+        start.accept(cluster.clients().get(0).engine().parts().atomic(), new AtomicCall.Handler() {
             @Override
             public void onVerdict(final Verdict verdict) {
                 ends.add(verdict);

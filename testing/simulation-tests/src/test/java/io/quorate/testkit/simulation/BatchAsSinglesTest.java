@@ -6,7 +6,6 @@ import io.quorate.AsyncQuorateClient;
 import io.quorate.CallOptions;
 import io.quorate.KeyResult;
 import io.quorate.call.internal.ClientAccess;
-import io.quorate.engine.internal.bulk.BulkBudgets;
 import io.quorate.error.BatchFailedException;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
@@ -151,7 +150,7 @@ final class BatchAsSinglesTest {
                 scripted.endAllSends();
                 ClientAccess.callsOf(scripted.client)
                         .engine()
-                        .part(BulkBudgets.class)
+                        .budgets()
                         .writes()
                         .noteReplies(1, 0);
                 final OperationKind kind = List.of(

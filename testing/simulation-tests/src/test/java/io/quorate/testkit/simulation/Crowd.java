@@ -179,7 +179,7 @@ final class Crowd {
     }
 
     AtomicEngine engine(final int client) {
-        return clients.get(client).engine().part(AtomicEngine.class);
+        return clients.get(client).engine().parts().atomic();
     }
 
     @Override

@@ -328,7 +328,7 @@ final class LimiterSimulationTest {
     }
 
     private void call(final ClientProcess client, final WindowLimit limit, final long permits) {
-        final AtomicEngine engine = client.engine().part(AtomicEngine.class);
+        final AtomicEngine engine = client.engine().parts().atomic();
         final Allowance allowance = allowances.computeIfAbsent(
                 client, first -> engine.limiters().allowances().of(limit, "k"));
         final PermitDecision local = allowance.tryLocally(permits);
@@ -358,7 +358,7 @@ final class LimiterSimulationTest {
     }
 
     private void callOrPeek(final ClientProcess client, final WindowLimit limit, final int permits) {
-        final AtomicEngine engine = client.engine().part(AtomicEngine.class);
+        final AtomicEngine engine = client.engine().parts().atomic();
         if (permits == 0) {
             RefusalCheck.start(engine, engine.limiters().allowances().of(limit, "k"), Crowd.KEY, Crowd.TIMEOUT_NS);
         } else {

@@ -7,7 +7,6 @@ import io.quorate.call.internal.PlainBatch;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.atomic.AtomicEngine;
-import io.quorate.engine.internal.operation.NewVersions;
 import io.quorate.engine.internal.window.Overload;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
@@ -234,7 +233,7 @@ final class LoadedCluster {
     /** Stores a value in one round trip, and waits for that. */
     void store(final int key, final byte[] ofKey) {
         final ClientProcess client = clients.get(0);
-        final Version version = client.engine().part(NewVersions.class).above(Version.NONE);
+        final Version version = client.engine().parts().newVersions().above(Version.NONE);
         final CompletableFuture<Result> end = new CompletableFuture<>();
         client.engine()
                 .resume(
@@ -278,7 +277,7 @@ final class LoadedCluster {
     }
 
     AtomicEngine atomic(final int client) {
-        return clients.get(client).engine().part(AtomicEngine.class);
+        return clients.get(client).engine().parts().atomic();
     }
 
     private CompletableFuture<Result> begin(final int client, final Job job) {

@@ -86,7 +86,7 @@ final class NearBugs {
             bug(
                     "REFRESH_ADDS_TO_OVERLOAD",
                     script(NearOutageTest.class, "shouldReadNothingInTheBackgroundWhenCallsWaitForTheWindow"),
-                    in("Refresher", "|| calls.engine().part(ClientPressure.class).holdsCallsBack()", "")),
+                    in("Refresher", "|| calls.engine().parts().pressure().holdsCallsBack()", "")),
             bug(
                     "REFRESH_NOT_PACED",
                     script(NearOutageTest.class, "shouldNeverWaitAndReadRarelyWhenABusyKeyIsRefreshedAhead"),

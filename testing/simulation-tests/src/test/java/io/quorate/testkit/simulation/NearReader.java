@@ -2,12 +2,9 @@ package io.quorate.testkit.simulation;
 
 import io.quorate.engine.internal.feed.Copy;
 import io.quorate.engine.internal.feed.Feed;
-import io.quorate.engine.internal.feed.Feeds;
 import io.quorate.engine.internal.feed.Staleness;
 import io.quorate.engine.internal.local.CopyReads;
 import io.quorate.engine.internal.local.KeyState;
-import io.quorate.engine.internal.local.KeyWatches;
-import io.quorate.engine.internal.operation.NewVersions;
 import io.quorate.metrics.OperationKind;
 import io.quorate.time.Env;
 import io.quorate.version.Version;
@@ -35,7 +32,7 @@ final class NearReader {
     }
 
     static Feed subscribe(final ClientProcess client, final Staleness staleness) {
-        return client.engine().part(Feeds.class).subscribe(Crowd.KEY, staleness);
+        return client.engine().parts().feeds().subscribe(Crowd.KEY, staleness);
     }
 
     boolean isFresh() {
@@ -47,9 +44,10 @@ final class NearReader {
             drop();
             loads++;
             result = new CompletableFuture<>();
-            copy = client.engine().part(Feeds.class).newCopy(feed, key, isAtomic);
+            copy = client.engine().parts().feeds().newCopy(feed, key, isAtomic);
             client.engine()
-                    .part(CopyReads.class)
+                    .parts()
+                    .copyReads()
                     .read(
                             copy,
                             key,
@@ -68,7 +66,7 @@ final class NearReader {
 
     static void watch(
             final ClientProcess client, final byte[] key, final boolean isAtomic, final Consumer<KeyState> onState) {
-        client.engine().part(KeyWatches.class).add(key, isAtomic, Crowd.TIMEOUT_NS, handler(onState, error -> {}));
+        client.engine().parts().watches().add(key, isAtomic, Crowd.TIMEOUT_NS, handler(onState, error -> {}));
     }
 
     static CopyReads.Handler handler(final Consumer<KeyState> onState, final Consumer<Throwable> onError) {
@@ -87,7 +85,7 @@ final class NearReader {
 
     /** A put without its first phase, for a schedule that depends on when the value arrives. */
     static CompletableFuture<Version> store(final ClientProcess client, final byte[] key) {
-        final Version version = client.engine().part(NewVersions.class).above(Version.NONE);
+        final Version version = client.engine().parts().newVersions().above(Version.NONE);
         final CompletableFuture<Version> end = new CompletableFuture<>();
         client.engine()
                 .resume(

@@ -9,9 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.engine.internal.feed.Copy;
 import io.quorate.engine.internal.feed.Feed;
-import io.quorate.engine.internal.feed.Feeds;
 import io.quorate.engine.internal.feed.Staleness;
-import io.quorate.engine.internal.local.CopyReads;
 import io.quorate.engine.internal.local.KeyState;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -146,7 +144,7 @@ final class NearScriptsTest {
 
     @Test
     void shouldDropACopyBeforeItsCallerResumesWhenItsOwnClientWrites() {
-        client.engine().part(Feeds.class).unsubscribe(feed);
+        client.engine().parts().feeds().unsubscribe(feed);
         crowd.await(plain.get());
         crowd.await(atomic.get());
 
@@ -194,7 +192,7 @@ final class NearScriptsTest {
 
     @Test
     void shouldSendFewRequestsAndMissNothingWhenAThousandWatchesAreIdle() {
-        client.engine().part(Feeds.class).unsubscribe(feed);
+        client.engine().parts().feeds().unsubscribe(feed);
         final Map<Integer, KeyState> seen = new TreeMap<>();
         for (int key = 0; key < 1_000; key++) {
             final int number = key;
@@ -267,13 +265,14 @@ final class NearScriptsTest {
     void shouldNotCountAnAnswerWhenItIsFromAnotherStoreThanTheSpan() {
         final Feed patient = NearReader.subscribe(client, new Staleness(20 * Crowd.SECOND_NS, false));
         crowd.run(100 * MS);
-        final Copy copy = client.engine().part(Feeds.class).newCopy(patient, Crowd.KEY, false);
+        final Copy copy = client.engine().parts().feeds().newCopy(patient, Crowd.KEY, false);
         crowd.run(5 * Crowd.SECOND_NS);
         replaceStore(2);
         cut(0, 1);
         final CompletableFuture<KeyState> get = new CompletableFuture<>();
         client.engine()
-                .part(CopyReads.class)
+                .parts()
+                .copyReads()
                 .read(
                         copy,
                         Crowd.KEY,
@@ -354,7 +353,7 @@ final class NearScriptsTest {
 
     /** Only its witnesses keep its copy. */
     private NearReader freezingReader() {
-        client.engine().part(Feeds.class).unsubscribe(feed);
+        client.engine().parts().feeds().unsubscribe(feed);
         final NearReader reader = new NearReader(
                 client, NearReader.subscribe(client, new Staleness(STALENESS_NS, true)), Crowd.KEY, false);
         crowd.run(100 * MS);

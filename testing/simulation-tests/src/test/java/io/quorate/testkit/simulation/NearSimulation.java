@@ -4,9 +4,7 @@ import io.quorate.AtomicValue;
 import io.quorate.GetResult;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
-import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.local.KeyState;
-import io.quorate.engine.internal.local.KeyWatches;
 import io.quorate.error.ClockSkewException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.near.NearCacheBuilder;
@@ -137,7 +135,8 @@ final class NearSimulation {
         };
         user.client
                 .engine()
-                .part(KeyWatches.class)
+                .parts()
+                .watches()
                 .add(
                         key,
                         user.isAtomic,
@@ -253,7 +252,7 @@ final class NearSimulation {
             write.mayEnd = deletes || ttl.ms() > 0;
             final Change change =
                     deletes ? Changes.DELETE : random.chance(0.5) ? Changes.put(key, ttl) : Changes.set(key, ttl);
-            floor = Crowd.call(writer.client.engine().part(AtomicEngine.class), key, null, change, Crowd.TIMEOUT_NS)
+            floor = Crowd.call(writer.client.engine().parts().atomic(), key, null, change, Crowd.TIMEOUT_NS)
                     .thenApply(NearSimulation::floorOf);
         } else {
             floor = NearReader.write(writer.client, deletes ? OperationKind.DELETE : OperationKind.PUT, key);

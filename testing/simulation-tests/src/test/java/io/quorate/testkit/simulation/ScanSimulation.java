@@ -3,12 +3,10 @@ package io.quorate.testkit.simulation;
 import io.quorate.call.internal.Values;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
-import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.scan.PageAnswer;
 import io.quorate.engine.internal.scan.PageSource;
-import io.quorate.engine.internal.scan.Scans;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.internal.atomic.Change;
@@ -171,7 +169,7 @@ final class ScanSimulation {
 
     private static CompletableFuture<Verdict> atomic(
             final ClientProcess client, final Key key, final Change change, final long timeoutNs) {
-        return Crowd.call(client.engine().part(AtomicEngine.class), key.bytes(), null, change, timeoutNs);
+        return Crowd.call(client.engine().parts().atomic(), key.bytes(), null, change, timeoutNs);
     }
 
     private void get(final ClientProcess client, final Key key) {
@@ -281,7 +279,7 @@ final class ScanSimulation {
     }
 
     private PageSource smallPages(final ClientProcess client) {
-        final PageSource pages = client.engine().part(Scans.class).pages();
+        final PageSource pages = client.engine().parts().scans().pages();
         return new PageSource() {
             @Override
             public int maxBytes() {

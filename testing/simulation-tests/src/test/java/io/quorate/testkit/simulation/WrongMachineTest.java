@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.Protocol;
-import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.engine.internal.atomic.LeaseWaiter;
 import io.quorate.quorum.internal.atomic.Change;
@@ -84,7 +83,8 @@ final class WrongMachineTest {
         final Runnable again =
                 () -> client.process().after(random.between(0, SECOND_NS / 4), () -> compete(client, random));
         final var unused = client.engine()
-                .part(AtomicEngine.class)
+                .parts()
+                .atomic()
                 .newWaiter(
                         Crowd.KEY,
                         new LeaseWaiter.Request(TTL_MS, 0, random.below(2) * SECOND_NS, Crowd.TIMEOUT_NS, null))

@@ -267,6 +267,6 @@ final class AtomicClient {
     }
 
     private AtomicEngine engine() {
-        return client.engine().part(AtomicEngine.class);
+        return client.engine().parts().atomic();
     }
 }

@@ -9,7 +9,6 @@ import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.internal.ring.FoundCluster;
-import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
@@ -36,7 +35,7 @@ public final class TargetCluster {
     /** {@return the cluster that a connected client uses} */
     public static FoundCluster of(final QuorateClient client) {
         return Objects.requireNonNull(
-                ClientAccess.callsOf(client).engine().part(RingManager.class).found(), "not connected");
+                ClientAccess.callsOf(client).engine().parts().rings().found(), "not connected");
     }
 
     /** {@return the client's nodes, without the addresses that have led to no member} */
