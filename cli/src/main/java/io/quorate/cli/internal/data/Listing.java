@@ -2,17 +2,12 @@ package io.quorate.cli.internal.data;
 
 import io.quorate.QuorateClient;
 import io.quorate.call.internal.ClientAccess;
-import io.quorate.cli.internal.members.MemberFinder;
-import io.quorate.cli.internal.restore.ReplicaScans;
 import io.quorate.cli.support.internal.option.ClientOptions;
 import io.quorate.cli.support.internal.option.OptionNames;
-import io.quorate.cli.support.internal.option.TargetCluster;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.error.QuorateException;
-import io.quorate.error.UnsupportedException;
 import io.quorate.scan.internal.FoundKey;
-import io.quorate.scan.internal.RingWalk;
 import io.quorate.scan.internal.ScanQuery;
 import io.quorate.scan.internal.TokenSpan;
 import io.quorate.scan.internal.Walk;
@@ -39,18 +34,15 @@ final class Listing {
     private static final Duration SHORTEST_PAGE_TIMEOUT = Duration.ofSeconds(5);
 
     private final QuorateClient client;
-    private final ClientOptions options;
     private final byte[] prefix;
     private final Pace pace;
     private final Duration timeout;
     private int kinds;
     private TokenSpan left = TokenSpan.ALL;
-    private @Nullable ReplicaScans replicaScans;
     private @Nullable Boolean hasOtherKind;
 
     Listing(final QuorateClient client, final ClientOptions options, final byte[] prefix, final Pace pace) {
         this.client = client;
-        this.options = options;
         this.prefix = prefix;
         this.pace = pace;
         this.timeout = Collections.max(List.of(options.timeout(), SHORTEST_PAGE_TIMEOUT));
@@ -87,8 +79,7 @@ final class Listing {
             throws InterruptedException {
         final ScanQuery query = new ScanQuery(prefix, wants, timeout.toNanos(), true);
         left = span;
-        Walk walk = Walk.start(ClientAccess.callsOf(client), query, span);
-        try {
+        try (Walk walk = Walk.start(ClientAccess.callsOf(client), query, span)) {
             CompletableFuture<Walk.Step> ahead = walk.next();
             long progressNs = System.nanoTime();
             boolean hasToldOfFailure = false;
@@ -97,24 +88,14 @@ final class Listing {
                 try {
                     step = await(ahead);
                 } catch (final QuorateException e) {
-                    if (e instanceof UnsupportedException && replicaScans == null && walk instanceof RingWalk) {
-                        replicaScans = new ReplicaScans(
-                                MemberFinder.beside(client, options.reach().grpcTransport(), timeout),
-                                client.replication().ring().hash());
-                    } else if (!e.retryable()
-                            || (hasToldOfFailure && System.nanoTime() - progressNs > Pipeline.RETRY_NS)) {
+                    if (!e.retryable() || (hasToldOfFailure && System.nanoTime() - progressNs > Pipeline.RETRY_NS)) {
                         throw e;
-                    } else {
-                        if (!hasToldOfFailure) {
-                            pace.say("retrying: " + e.getMessage());
-                        }
-                        hasToldOfFailure = true;
-                        TimeUnit.NANOSECONDS.sleep(Pipeline.PAUSE_NS);
                     }
-                    if (replicaScans != null) {
-                        replicaScans.connect(TargetCluster.of(client).ring());
-                        walk = new RingWalk(ClientAccess.callsOf(client), replicaScans, query, left);
+                    if (!hasToldOfFailure) {
+                        pace.say("retrying: " + e.getMessage());
                     }
+                    hasToldOfFailure = true;
+                    TimeUnit.NANOSECONDS.sleep(Pipeline.PAUSE_NS);
                     ahead = walk.next();
                     continue;
                 }
@@ -127,12 +108,6 @@ final class Listing {
                     progressNs = System.nanoTime();
                     hasToldOfFailure = false;
                 }
-            }
-        } finally {
-            walk.close();
-            if (replicaScans != null) {
-                replicaScans.close();
-                replicaScans = null;
             }
         }
     }

@@ -301,15 +301,10 @@ public final class MemberFinder implements AutoCloseable {
         opened.retainAll(kept.values());
     }
 
-    /** Ends all connections, so that members may have other stores when they are found next. */
-    public void disconnect() {
-        kept.clear();
-        closeUnused();
-    }
-
     @Override
     public void close() {
-        disconnect();
+        kept.clear();
+        closeUnused();
         transport.close();
     }
 

@@ -159,7 +159,7 @@ final class RunningCluster {
     }
 
     /** Only during a change of members can a node vote without the data of its ring. */
-    static boolean lacksDataOf(final RingState own, final long epoch) {
+    private static boolean lacksDataOf(final RingState own, final long epoch) {
         final Roster roster = own.roster();
         return roster != null && !own.former().isEmpty() && roster.completeEpoch() < epoch;
     }
