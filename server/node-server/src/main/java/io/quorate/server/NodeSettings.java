@@ -280,7 +280,7 @@ record NodeSettings(
         if (sync.equals(SyncMode.ALWAYS) && (tombstoneGrace == null || !tombstoneGrace.isZero())) {
             Nodes.partsOf(node).setAtomicHorizonMs(ATOMIC_HORIZON.toMillis());
         }
-        // Members of 0.9.0 purge by this grace, and rely on the others to have it.
+        // Members of 0.10.0 purge by this grace, and rely on the others to have it.
         if (node.config().tombstoneGraceMs() == NodeConfig.KEEP_TOMBSTONES
                 && tombstoneGrace == null
                 && sync.equals(SyncMode.ALWAYS)

@@ -1,5 +1,6 @@
 package io.quorate.transport.direct;
 
+import io.quorate.internal.files.ReleaseNumber;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.internal.files.Identity;
@@ -57,7 +58,7 @@ final class EagerTlsClient {
             socket.getOutputStream().write(Preface.TLS.bytes());
             assertEquals(Preface.TLS, Preface.of(socket.getInputStream().readNBytes(Preface.BYTES)));
             final SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(socket, "127.0.0.1", port, false);
-            tls.getOutputStream().write(new Hello(0, 1 << 20, "", 10, Introduction.NONE).packet());
+            tls.getOutputStream().write(new Hello(0, 1 << 20, "", ReleaseNumber.CURRENT, Introduction.NONE).packet());
             tls.getOutputStream().write(Arrays.copyOf(frame.array(), end));
             final int bytes = new Welcome(0, 0, 0).packet().length + 1;
             return tls.getInputStream().readNBytes(bytes).length == bytes;

@@ -1,5 +1,6 @@
 package io.quorate.transport.direct;
 
+import io.quorate.internal.files.ReleaseNumber;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -74,7 +75,7 @@ final class RawPeer implements AutoCloseable {
         final RawPeer client = connect(node);
         client.write(Preface.PLAIN.bytes());
         assertEquals(Preface.PLAIN, client.readPreface());
-        client.write(new Hello(0, 4 << 20, "", 10, Introduction.NONE).packet());
+        client.write(new Hello(0, 4 << 20, "", ReleaseNumber.CURRENT, Introduction.NONE).packet());
         client.await(Packets.WELCOME);
         return client;
     }

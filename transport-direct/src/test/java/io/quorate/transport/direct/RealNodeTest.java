@@ -1,5 +1,7 @@
 package io.quorate.transport.direct;
 
+import io.quorate.internal.files.ReleaseNumber;
+import java.util.HexFormat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -250,12 +252,28 @@ class RealNodeTest {
     }
 
     @Test
+    void shouldAdviseAnUpgradeWhenAClientTellsNoRelease() throws IOException {
+        final byte[] helloOfRelease9 = HexFormat.of().parseHex("0c000001000000000000400000000000");
+        try (RealNode node = new RealNode();
+                RawPeer client = RawPeer.connect(node)) {
+            client.write(Preface.PLAIN.bytes());
+            client.readPreface();
+            client.write(helloOfRelease9);
+
+            assertEquals(
+                    "the client runs a release before 0.10.0: upgrade it to 0.10.0 first",
+                    Goodbye.of(client.await(Packets.GOODBYE)).reason());
+            assertFalse(client.next());
+        }
+    }
+
+    @Test
     void shouldSayToUpgradeWhenAClientNeedsAnUnknownFeature() throws IOException {
         try (RealNode node = new RealNode();
                 RawPeer client = RawPeer.connect(node)) {
             client.write(Preface.PLAIN.bytes());
             client.readPreface();
-            client.write(new Hello(1, MIB, "", 10, Introduction.NONE).packet());
+            client.write(new Hello(1, MIB, "", ReleaseNumber.CURRENT, Introduction.NONE).packet());
 
             assertTrue(Goodbye.of(client.await(Packets.GOODBYE)).reason().endsWith("(0x1): upgrade the node"));
             assertFalse(client.next());

@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
                     + " A full node counts as healthy: see docs/capacity.md. The lines 'clock' show how far each is ahead of this machine (+), or behind it (-).",
             "",
             "Further lines show each node's release, and the commit that it was built from. Both are unknown for a node"
-                    + " that is down. A node inside an application has no commit. A line 'upgrade' names a node before 0.9.0, which nodes of this release refuse.",
+                    + " that is down. A node inside an application has no commit. A line 'upgrade' names a node before 0.10.0, which nodes of this release refuse.",
             "",
             "The lines 'repair' show when each node last compared its keys with the other replicas: it has all writes from before then."
                     + " A line 'behind' names a node whose next comparison is overdue.",
@@ -90,7 +90,7 @@ public final class RingCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             converter = Durations.class,
             description =
-                    "Wait up to this long for all members to be up, have a vote, have compared their keys after a restart, run 0.9.0 or later, not be stalled, and refuse no writes because of a clock; exit with 1 if that does not happen.")
+                    "Wait up to this long for all members to be up, have a vote, have compared their keys after a restart, run 0.10.0 or later, not be stalled, and refuse no writes because of a clock; exit with 1 if that does not happen.")
     private @Nullable Duration waitHealthy;
 
     @Option(names = "--json", description = "Print the same as one line of JSON.")

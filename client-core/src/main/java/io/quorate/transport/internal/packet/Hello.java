@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
  * @param needs features that the node must have, as bits; none is defined
  * @param maxFrameBytes the largest frame that the client takes
  * @param token who the client is; empty if its certificate says so, or nobody asks
- * @param release the number of the client's release; 0 if it tells none, as 0.9.0
- * @param client its name; none in 0.9.0
+ * @param release the number of the client's release; 0 if the packet ends with the token, so that a node can tell such a client to upgrade
+ * @param client its name
  */
 public record Hello(int needs, int maxFrameBytes, String token, int release, Introduction client) {
     private static final int NAME_AFTER_RELEASE = 2 * Integer.BYTES + Long.BYTES;
@@ -39,12 +39,13 @@ public record Hello(int needs, int maxFrameBytes, String token, int release, Int
         final int tokenBytes = packet.intAt(2 * Integer.BYTES);
         final String token = packet.textAt(FIXED_BYTES, tokenBytes);
         final int releaseAt = FIXED_BYTES + tokenBytes;
+        final boolean endsWithToken = packet.length() == releaseAt;
         return new Hello(
                 packet.intAt(0),
                 Math.max(Packets.MAX_BODY_BYTES, packet.intAt(Integer.BYTES)),
                 token,
-                packet.length() - releaseAt < Integer.BYTES ? 0 : packet.intAt(releaseAt),
-                packet.length() - releaseAt < NAME_AFTER_RELEASE ? Introduction.NONE : clientIn(packet, releaseAt));
+                endsWithToken ? 0 : packet.intAt(releaseAt),
+                endsWithToken ? Introduction.NONE : clientIn(packet, releaseAt));
     }
 
     private static Introduction clientIn(final PacketReader packet, final int releaseAt) {

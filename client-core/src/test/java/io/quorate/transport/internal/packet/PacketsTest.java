@@ -68,9 +68,9 @@ class PacketsTest {
 
     @Test
     void shouldKnowNoReleaseWhenAGreetingEndsWithItsToken() {
-        final byte[] ofLastRelease = HexFormat.of().parseHex("0e0000010000000000004000020000006162");
+        final byte[] ofRelease9 = HexFormat.of().parseHex("0e0000010000000000004000020000006162");
 
-        assertEquals(new Hello(0, 4 << 20, "ab", 0, Introduction.NONE), Hello.of(readerOf(ofLastRelease)));
+        assertEquals(new Hello(0, 4 << 20, "ab", 0, Introduction.NONE), Hello.of(readerOf(ofRelease9)));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.internal.files.ReleaseNumber;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -68,6 +69,8 @@ class GrpcPeersTest {
     private static final NodeDescriptor B = NodeDescriptor.of("b.example:1");
     private static final String NOBODY = "127.0.0.1:1";
     private static final int LARGE = 5 << 20;
+    private static final Duration PATIENCE = Duration.ofNanos(Wire.PATIENCE_NS);
+    private static final String ADVICE = "runs a release before 0.10.0: upgrade it to 0.10.0 first";
 
     /** A node of a ring of two, with what it needs to sync. */
     private static final class Member implements AutoCloseable {
@@ -100,22 +103,20 @@ class GrpcPeersTest {
         }
     }
 
-    /** A node as a release up to 0.9.0 shows it: only its ring state tells the release. */
-    private static final class Untelling implements AutoCloseable {
+    /** Shows a node as one of 0.9.0 until it is upgraded: only its ring state tells the release. */
+    private static final class Release9 implements AutoCloseable {
         private final GrpcTransport transport = GrpcTransport.create();
-
         private final Server server;
-        private volatile int release = 8;
+        private volatile boolean isUpgraded;
 
-        Untelling(final Member real) throws IOException {
+        Release9(final Member real) throws IOException {
             final Channel channel = channelTo(transport, real.server.port());
             server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .addService(new ReplicaGrpc.ReplicaImplBase() {
                         @Override
                         public void scan(final ScanRequest request, final StreamObserver<ScanResponse> observer) {
-                            final ScanResponse.Builder answer =
-                                    ReplicaGrpc.newBlockingStub(channel).scan(request).toBuilder();
-                            answer.getPeerBuilder().clearRelease();
+                            final ScanResponse.Builder answer = replicaOn(channel).scan(request).toBuilder();
+                            answer.getPeerBuilder().setRelease(isUpgraded ? 10 : 0);
                             observer.onNext(answer.build());
                             observer.onCompleted();
                         }
@@ -124,9 +125,8 @@ class GrpcPeersTest {
                         @Override
                         public void getRingState(
                                 final RingStateRequest request, final StreamObserver<RingStateResponse> observer) {
-
-                            observer.onNext(KVStoreGrpc.newBlockingStub(channel).getRingState(request).toBuilder()
-                                    .setRelease(release)
+                            observer.onNext(KVStoreGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE).getRingState(request).toBuilder()
+                                    .setRelease(isUpgraded ? 10 : 9)
                                     .build());
                             observer.onCompleted();
                         }
@@ -146,6 +146,10 @@ class GrpcPeersTest {
         }
     }
 
+    private static ReplicaGrpc.ReplicaBlockingStub replicaOn(final Channel channel) {
+        return ReplicaGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE);
+    }
+
     private static Channel channelTo(final GrpcTransport transport, final int port) {
         return Channels.of(transport).open(NodeDescriptor.of("127.0.0.1:" + port), true, () -> {});
     }
@@ -154,90 +158,58 @@ class GrpcPeersTest {
         return Objects.requireNonNull(member.node.ringState().roster());
     }
 
-    private static ScanRequest.Builder fenceWithoutRelease(final String member) {
-        return StoreMessages.of(
-                        new PeerRequest.Fence().toCall(new StoreRecord(member, 7, 7, 2, 1, 1), ClusterHistory.UNKNOWN))
-                .toBuilder()
-                .clearRelease();
-    }
-
-    private static String refusalOf(final Channel channel, final ScanRequest.Builder call) {
-        return String.valueOf(assertThrows(StatusRuntimeException.class, () -> ReplicaGrpc.newBlockingStub(channel)
-                        .scan(call.build()))
-                .getStatus()
-                .getDescription());
-    }
-
     @Test
-    void shouldGetNoVoteFromAPeerUntilItIsUpgradedWhenItRunsAReleaseBeforeTheLast() throws Exception {
+    void shouldGetNoVoteFromAPeerUntilItIsUpgradedWhenItRunsRelease9() throws Exception {
         try (Member b = new Member(B, A, NOBODY, 0);
-                Untelling old = new Untelling(b)) {
+                Release9 old = new Release9(b)) {
             Poll.until("the peer votes", () -> b.node.standing() == Standing.VOTES);
             try (Member a = new Member(A, B, old.address(), SyncOptions.NEVER);
                     GrpcTransport transport = GrpcTransport.create()) {
-                Poll.until("the node tells why it waits", () -> rosterOf(a)
-                        .progress()
-                        .contains(B.name() + " (runs release 8: upgrade it to 0.9.0 first)"));
+                Poll.until("the node tells why it waits", () -> rosterOf(a).progress().contains(B.name() + " (" + ADVICE + ")"));
                 assertEquals(1, rosterOf(a).stores().size());
-                assertTrue(isTooOld(transport, old));
+                final NodeReport.Build build = buildOf(transport, old);
+                assertTrue(build.isTooOld());
+                assertEquals("runs release 9: upgrade it to 0.10.0 first", ReleaseNumber.upgradeAdvice(build.release()));
 
-                old.release = 9;
+                old.isUpgraded = true;
 
                 Poll.until("the node votes", () -> a.node.standing() == Standing.VOTES);
-                assertFalse(isTooOld(transport, old));
+                assertFalse(buildOf(transport, old).isTooOld());
             }
         }
     }
 
-    private static boolean isTooOld(final GrpcTransport transport, final Untelling node) throws InterruptedException {
-        final Map<String, NodeReport> reports =
-                NodeReport.ask(transport, List.of(B.withAddress(node.address())), Duration.ofNanos(Wire.PATIENCE_NS));
-        return Objects.requireNonNull(reports.get(B.name())).build().isTooOld();
+    private static NodeReport.Build buildOf(final GrpcTransport transport, final Release9 node) throws InterruptedException {
+        final Map<String, NodeReport> reports = NodeReport.ask(transport, List.of(B.withAddress(node.address())), PATIENCE);
+        return Objects.requireNonNull(reports.get(B.name())).build();
     }
 
     @Test
-    void shouldLearnNothingFromACallerUntilItIsUpgradedWhenItRunsAReleaseBeforeTheLast() throws IOException {
-        try (Member b = new Member(B, A, NOBODY, SyncOptions.NEVER);
-                Untelling old = new Untelling(b);
-                Member a = new Member(A, B, old.address(), 0);
+    void shouldAdviseAnUpgradeAndLearnNothingWhenACallerTellsNoRelease() throws IOException {
+        try (Member a = new Member(A, B, NOBODY, 0);
                 GrpcTransport transport = GrpcTransport.create()) {
             Poll.until("the node votes", () -> a.node.standing() == Standing.VOTES);
             a.sync.close();
             final Channel channel = channelTo(transport, a.server.port());
             final Roster before = rosterOf(a);
 
-            assertEquals(
-                    B.name() + " runs release 8: upgrade it to 0.9.0 first",
-                    refusalOf(channel, fenceWithoutRelease(B.name())));
-            assertEquals(
-                    B.name() + " runs a release before 5: upgrade it to 0.9.0 first",
-                    refusalOf(channel, fenceWithoutRelease(B.name()).clearHistory()));
+            for (final String caller : List.of(B.name(), "unlisted.example:1")) {
+                final StatusRuntimeException refusal = assertThrows(StatusRuntimeException.class, () -> replicaOn(channel).scan(fenceOf(caller, 0)));
+                assertEquals(caller + " " + ADVICE, refusal.getStatus().getDescription());
+            }
             assertEquals(before.number(), rosterOf(a).number());
             assertEquals(before.stores(), rosterOf(a).stores());
 
-            old.release = 9;
-            final ScanRequest fence = fenceWithoutRelease(B.name()).build();
-            assertTrue(
-                    ReplicaGrpc.newBlockingStub(channel).scan(fence).getPeer().getKnowsAsker());
-
-            old.release = 8;
-            assertTrue(ReplicaGrpc.newBlockingStub(channel).scan(fence).hasPeer(), "one verdict for each connection");
-            assertTrue(refusalOf(channelTo(transport, a.server.port()), fence.toBuilder())
-                    .contains("runs release 8"));
+            assertTrue(replicaOn(channel).scan(fenceOf(B.name(), 10)).getPeer().getKnowsAsker());
         }
     }
 
-    @Test
-    void shouldServeOnlyACallerThatItDoesNotListWhenNoCallerCanBeAsked() throws IOException {
-        try (Member a = new Member(A, B, NOBODY, 0);
-                GrpcTransport transport = GrpcTransport.create()) {
-            final Channel channel = channelTo(transport, a.server.port());
-
-            assertTrue(refusalOf(channel, fenceWithoutRelease(B.name())).contains("cannot be asked for its release"));
-            assertTrue(ReplicaGrpc.newBlockingStub(channel)
-                    .scan(fenceWithoutRelease("new.example:1").build())
-                    .hasPeer());
-        }
+    private static ScanRequest fenceOf(final String member, final int release) {
+        return StoreMessages.of(
+                        new PeerRequest.Fence().toCall(new StoreRecord(member, 7, 7, 2, 1, 1), ClusterHistory.UNKNOWN))
+                .toBuilder()
+                .setRelease(release)
+                .build();
     }
 
     @Test
@@ -279,7 +251,7 @@ class GrpcPeersTest {
         try (GrpcTransport transport = GrpcTransport.create()) {
             final NodeDescriptor node = NodeDescriptor.of("127.0.0.1:" + member.server.port());
             return HealthGrpc.newBlockingStub(Channels.of(transport).open(node, true, () -> {}))
-                    .withDeadlineAfter(Duration.ofNanos(Wire.PATIENCE_NS))
+                    .withDeadlineAfter(PATIENCE)
                     .check(HealthCheckRequest.newBuilder()
                             .setService(GrpcNodeServer.VOTE)
                             .build())

@@ -4,8 +4,6 @@ import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.ring.NodeDescriptor;
 import java.util.List;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The network and the timer of a {@link StoreSync}. Nodes call each other only to rebuild, move and repair their data.
@@ -48,18 +46,6 @@ public interface PeerNetwork {
      */
     default void members(final List<NodeDescriptor> present) {
         // Nothing to do for a network that reaches a member by its name alone.
-    }
-
-    /**
-     * Finds out whether to serve a caller that has not told its release. May be called on any thread.
-     *
-     * @param caller the member name that it has given
-     * @param connection equal for all calls that come over one connection
-     * @param then gets null to serve it, or else why not; called once, on any thread
-     */
-    default void checkRelease(final String caller, final Object connection, final Consumer<@Nullable String> then) {
-        // Nodes that share a process run one release.
-        then.accept(null);
     }
 
     /**

@@ -19,7 +19,5 @@ public interface PeerProtocol {
 
     StoreHistory history();
 
-    PeerNetwork network();
-
     void close();
 }

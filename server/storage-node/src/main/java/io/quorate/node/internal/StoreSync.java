@@ -39,7 +39,6 @@ public final class StoreSync implements PeerProtocol {
     private final PeerRequestHandler handler;
     private final SyncMachine machine;
     private final StoreHistory history;
-    private final PeerNetwork network;
 
     /**
      * Attaches to a node whose members are fixed. It serves nothing from now on until it may.
@@ -68,7 +67,6 @@ public final class StoreSync implements PeerProtocol {
             final SyncOptions options,
             final Env env,
             final @Nullable HistorySource source) {
-        this.network = network;
         final NodeConfig config = node.config();
         final NodeParts parts = Nodes.partsOf(node);
         final LocalStore store = parts.store();
@@ -165,11 +163,6 @@ public final class StoreSync implements PeerProtocol {
     @Override
     public void close() {
         machine.close();
-    }
-
-    @Override
-    public PeerNetwork network() {
-        return network;
     }
 
     @Override

@@ -6,21 +6,32 @@ public final class ReleaseNumber {
     /** Of this code: one more than the last release in {@code config/releases}. */
     public static final int CURRENT = 11;
 
-    /** What a node reports that does not tell its release. */
+    /** What a node or client reports that does not tell its release. */
     public static final int UNKNOWN = 0;
 
-    /** The oldest release whose nodes may be in one cluster with those of this code. */
-    public static final int OLDEST_PEER = 9;
+    /** The oldest release whose nodes and clients may be in one cluster with those of this code. Each of them tells its release. */
+    private static final int OLDEST_PEER = 10;
+
+    private static final String OLDEST_VERSION = "0." + OLDEST_PEER + ".0";
 
     private ReleaseNumber() {}
 
     /**
-     * {@return what to say of a node below {@link #OLDEST_PEER}, after its name}
+     * {@return whether nodes of this code refuse a member or client}
+     *
+     * @param release what it reports
+     */
+    public static boolean isTooOld(final int release) {
+        return release < OLDEST_PEER;
+    }
+
+    /**
+     * {@return what to say of a node or client that is too old, after its name}
      *
      * @param release what it reports
      */
     public static String upgradeAdvice(final int release) {
-        return "runs " + (release == UNKNOWN ? "a release before 5" : "release " + release) + ": upgrade it to 0."
-                + OLDEST_PEER + ".0 first";
+        return "runs " + (release == UNKNOWN ? "a release before " + OLDEST_VERSION : "release " + release)
+                + ": upgrade it to " + OLDEST_VERSION + " first";
     }
 }

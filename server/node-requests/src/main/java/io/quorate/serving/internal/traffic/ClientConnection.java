@@ -39,6 +39,11 @@ public final class ClientConnection {
         isClient = true;
     }
 
+    /** What the client has told, or 0. */
+    public int release() {
+        return release;
+    }
+
     public void logIn(final String name) {
         principal = name;
     }

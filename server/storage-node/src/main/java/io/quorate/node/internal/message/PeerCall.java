@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param purgeStep what to do with {@code keys}, if they are records of atomic keys that are being purged; or null
  * @param ranges the ranges whose digests it asks for; or null. With a {@code limitCount}, it asks for those of their records within the page
  *     that are newer than {@code keys}
- * @param writeMark how far the caller's store has got in the start that {@code from} names; 0.9.0 sends 0
+ * @param writeMark how far the caller's store has got in the start that {@code from} names
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerCall(

@@ -22,7 +22,7 @@ public sealed interface PeerResult {
      * Of a handshake or a fence, which no node refuses.
      *
      * @param stores the stores of other members that the node remembers
-     * @param members the names of the members of its ring; 0.9.0 sends none
+     * @param members the names of the members of its ring
      */
     record Known(List<StoreRecord> stores, List<String> members) implements PeerResult {}
 

@@ -29,11 +29,10 @@ final class EarlierRings {
         this.config = config;
     }
 
-    /** Whether this node's ring could hide keys of the peer's. False for a peer of 0.9.0, which does not tell its members. */
+    /** Whether this node's ring could hide keys of the peer's. */
     boolean hidesKeysOf(final PeerAnswer peer, final Set<String> emptyMembers, final int writeQuorum) {
         final String fingerprint = peer.fingerprint();
         if (!(peer.result() instanceof PeerResult.Known known)
-                || known.members().isEmpty()
                 || fingerprint.isEmpty()
                 || config.uncheckedEpoch() == config.epoch()) {
             return false;

@@ -107,7 +107,7 @@ public final class BallotFloor {
     }
 
     public boolean isTooOld(final long timestamp) {
-        // Members of 0.9.0 purge by their grace, and rely on the second limit.
+        // Members of 0.10.0 purge by their grace, and rely on the second limit.
         return Long.compareUnsigned(timestamp, floor) <= 0
                 || env.wallMs() - HybridLogicalClock.wallMsOf(timestamp) > maxAgeMs();
     }

@@ -1,5 +1,7 @@
 package io.quorate.server.grpc.internal.calls;
 
+import java.util.TreeSet;
+import java.util.Set;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -23,7 +25,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,9 +45,10 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
     private final GrpcTransport transport;
     private final ScheduledExecutorService thread;
     private final Map<String, NodeDescriptor> members = new TreeMap<>();
-    private final PeerReleases releases = new PeerReleases(TIMEOUT_NS);
     /** Connections by member, used on the thread alone. */
     private final Map<String, ManagedChannel> channels = new TreeMap<>();
+    /** The members that are too old, so that each is logged once. Used on the thread alone. */
+    private final Set<String> refused = new TreeSet<>();
 
     /**
      * Creates the network; it connects when it is used.
@@ -110,7 +112,7 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
 
     /** A connection from earlier may have ended unseen, by its age or a restart. The call then gets a new one: all calls are idempotent. */
     private void start(final String member, final PeerCall call, final Callback callback, final boolean mayBeStale) {
-        final ManagedChannel channel = channelTo(member, callback::onFailure);
+        final ManagedChannel channel = channelTo(member, callback);
         if (channel == null) {
             return;
         }
@@ -125,65 +127,19 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
     }
 
     /** Returns null after it has told why there is none. */
-    private @Nullable ManagedChannel channelTo(final String member, final Consumer<String> onFailure) {
+    private @Nullable ManagedChannel channelTo(final String member, final Callback callback) {
         final NodeDescriptor node = members.get(member);
         if (node == null) {
-            onFailure.accept("is not in the ring");
+            callback.onFailure("is not in the ring");
             return null;
         }
         try {
             return channels.computeIfAbsent(
                     member, name -> Channels.of(transport).open(node, true, () -> {}));
         } catch (final RuntimeException | LinkageError e) {
-            onFailure.accept("cannot be dialled: " + Causes.ofThrown(e));
+            callback.onFailure("cannot be dialled: " + Causes.ofThrown(e));
             return null;
         }
-    }
-
-    @Override
-    public void checkRelease(final String caller, final Object connection, final Consumer<@Nullable String> then) {
-        final PeerReleases.Peer peer = new PeerReleases.Peer(caller, connection, true);
-        if (releases.isAccepted(peer)) {
-            then.accept(null);
-            return;
-        }
-        after(0, () -> {
-            if (members.containsKey(caller)) {
-                askCaller(peer, then);
-            } else {
-                // With --peers, a new member pulls before this node lists it. A node dials no address that a caller
-                // names.
-                then.accept(null);
-            }
-        });
-    }
-
-    private void askCaller(final PeerReleases.Peer peer, final Consumer<@Nullable String> then) {
-        final boolean mayBeStale = channels.containsKey(peer.member());
-        final ManagedChannel channel = channelTo(peer.member(), then);
-        if (channel != null) {
-            askRelease(peer, channel, mayBeStale, then);
-        }
-    }
-
-    /** {@code then} runs on the thread, with null if the peer is accepted. */
-    private void askRelease(
-            final PeerReleases.Peer peer,
-            final ManagedChannel channel,
-            final boolean mayBeStale,
-            final Consumer<@Nullable String> then) {
-        releases.ask(
-                peer,
-                channel,
-                verdict -> after(0, () -> then.accept(verdict)),
-                status -> after(0, () -> {
-                    drop(peer.member(), channel);
-                    if (mayBeStale && status.getCode() == Status.Code.UNAVAILABLE) {
-                        askCaller(peer, then);
-                    } else {
-                        then.accept("cannot be asked for its release: " + Causes.ofHandshake(status));
-                    }
-                }));
     }
 
     /** Drops a connection, so that the next call makes a new one. */
@@ -249,27 +205,21 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         public void onCompleted() {
             final ScanResponse taken = response == null ? ScanResponse.getDefaultInstance() : response;
             after(0, () -> {
-                if (!taken.hasPeer() || taken.getPeer().getRelease() >= ReleaseNumber.OLDEST_PEER) {
-                    deliver(taken);
+                final int release = taken.getPeer().getRelease();
+                if (ReleaseNumber.isTooOld(release)) {
+                    refuse(ReleaseNumber.upgradeAdvice(release));
                 } else {
-                    checkAndDeliver(taken);
+                    refused.remove(member);
+                    deliver(taken);
                 }
             });
         }
 
-        private void checkAndDeliver(final ScanResponse taken) {
-            final PeerReleases.Peer peer = new PeerReleases.Peer(member, channel, false);
-            if (releases.isAccepted(peer)) {
-                deliver(taken);
-                return;
+        private void refuse(final String advice) {
+            if (refused.add(member)) {
+                LOG.warn("{} {}", member, advice);
             }
-            askRelease(peer, channel, false, problem -> {
-                if (problem == null) {
-                    deliver(taken);
-                } else {
-                    callback.onFailure(problem);
-                }
-            });
+            callback.onFailure(advice);
         }
 
         private void deliver(final ScanResponse taken) {

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells operators of itself. Any client that may connect may ask.
+ * What a node tells operators of itself. Any client that may connect may ask. Of a node that is too old, it has only the build.
  *
  * <p><b>Threads.</b> Immutable.
  *
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param condition whether its store is stalled or damaged; null if it does not tell
  * @param repairAge how long ago it was last known to have every write; null if it does not tell
  * @param uncompared the members with which it has yet to compare its keys since its restart; none if it does not tell
- * @param limits which writes it takes; null if it does not tell, as up to 0.9.0
+ * @param limits which writes it takes; null if it does not tell
  * @param isRestoring whether it refuses clients until a restore has ended
  */
 public record NodeReport(
@@ -47,8 +47,7 @@ public record NodeReport(
         boolean isRestoring) {
 
     /** Of a node that does not answer. */
-    public static final NodeReport UNKNOWN = new NodeReport(
-            new Build(null, ReleaseNumber.UNKNOWN, false), 0, Long.MAX_VALUE, null, null, List.of(), null, false);
+    public static final NodeReport UNKNOWN = ofOnly(new Build(null, ReleaseNumber.UNKNOWN, false));
 
     /**
      * What a node runs.
@@ -100,27 +99,32 @@ public record NodeReport(
         }
     }
 
+    private static NodeReport ofOnly(final Build build) {
+        return new NodeReport(build, 0, Long.MAX_VALUE, null, null, List.of(), null, false);
+    }
+
     private static NodeReport reportIn(final Future<RingStateResponse> answer) throws InterruptedException {
         try {
             final RingStateResponse told = answer.get();
             final String commit = told.getCommit();
-            // A peer's text ends up on a terminal.
+            final boolean isTooOld = ReleaseNumber.isTooOld(told.getRelease());
+            // A peer's text ends up on a terminal. A server without a ring is no Quorate node.
+            final Build build =
+                    new Build(BuildCommit.isHash(commit) ? commit : null, told.getRelease(), isTooOld && told.hasRing());
+            if (isTooOld) {
+                return ofOnly(build);
+            }
             return new NodeReport(
-                    new Build(
-                            BuildCommit.isHash(commit) ? commit : null,
-                            told.getRelease(),
-                            told.hasRing() && told.getRelease() < ReleaseNumber.OLDEST_PEER),
+                    build,
                     told.getFloorLeadMs(),
-                    told.getMaxBehindMs() == 0 ? Long.MAX_VALUE : told.getMaxBehindMs(),
+                    told.getMaxBehindMs(),
                     ConditionMessages.in(told),
                     ConditionMessages.repairAgeIn(told),
                     ConditionMessages.uncomparedIn(told),
-                    told.hasLimits()
-                            ? new Limits(
-                                    told.getLimits().getMaxKeyBytes(),
-                                    told.getLimits().getMaxValueBytes(),
-                                    told.getLimits().getRefusesAtomicKeys())
-                            : null,
+                    new Limits(
+                            told.getLimits().getMaxKeyBytes(),
+                            told.getLimits().getMaxValueBytes(),
+                            told.getLimits().getRefusesAtomicKeys()),
                     told.getIsRestoring());
         } catch (final ExecutionException e) {
             return UNKNOWN;

@@ -83,7 +83,7 @@ final class OperatorChannel {
 
     /** Commands read older nodes, but write only to those that may be members. */
     void requireRecentNode() throws IOException {
-        if (release < ReleaseNumber.OLDEST_PEER) {
+        if (ReleaseNumber.isTooOld(release)) {
             throw new IOException("it " + ReleaseNumber.upgradeAdvice(release));
         }
     }

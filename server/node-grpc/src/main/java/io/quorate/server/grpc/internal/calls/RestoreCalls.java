@@ -1,5 +1,6 @@
 package io.quorate.server.grpc.internal.calls;
 
+import io.quorate.internal.files.ReleaseNumber;
 import com.google.protobuf.ByteString;
 import io.grpc.Deadline;
 import io.grpc.Status;
@@ -84,6 +85,8 @@ public final class RestoreCalls implements AutoCloseable {
     private interface Call<T> {
         T apply(Deadline deadline) throws IOException;
     }
+
+    private static final String TOO_OLD = "it " + ReleaseNumber.upgradeAdvice(ReleaseNumber.UNKNOWN);
 
     private final OperatorChannel channel;
     private final Duration timeout;
@@ -275,7 +278,7 @@ public final class RestoreCalls implements AutoCloseable {
                 .setLabel(label)
                 .build();
         sameStore(call(
-                        "it is of a release that serves clients during a restore: upgrade it",
+                        TOO_OLD,
                         deadline -> RestoreGrpc.newBlockingStub(channel.get())
                                 .withDeadline(deadline)
                                 .setRestoring(request))
@@ -328,7 +331,7 @@ public final class RestoreCalls implements AutoCloseable {
                 .addAllEntries(records.stream().map(RecordMessages::of).toList())
                 .build();
         final ImportResponse response =
-                call("it is of a release that cannot restore: upgrade it", deadline -> RestoreGrpc.newBlockingStub(
+                call(TOO_OLD, deadline -> RestoreGrpc.newBlockingStub(
                                 channel.get())
                         .withDeadline(deadline)
                         .importRecords(request));
@@ -350,7 +353,7 @@ public final class RestoreCalls implements AutoCloseable {
                 .setFingerprint(fingerprintOf(ring))
                 .build();
         sameStore(call(
-                        "it is of a release that cannot reset its clock: upgrade it",
+                        TOO_OLD,
                         deadline -> RestoreGrpc.newBlockingStub(channel.get())
                                 .withDeadline(deadline)
                                 .resetClock(request))

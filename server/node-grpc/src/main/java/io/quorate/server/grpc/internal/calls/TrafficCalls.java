@@ -1,5 +1,6 @@
 package io.quorate.server.grpc.internal.calls;
 
+import io.quorate.internal.files.ReleaseNumber;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -63,7 +64,7 @@ public final class TrafficCalls {
 
     private static String causeOf(final Status status) {
         return switch (status.getCode()) {
-            case UNIMPLEMENTED -> "it runs a release before 0.10.0: upgrade it";
+            case UNIMPLEMENTED -> "it " + ReleaseNumber.upgradeAdvice(ReleaseNumber.UNKNOWN);
             case DEADLINE_EXCEEDED -> "no answer in time";
             case PERMISSION_DENIED ->
                 PeerText.clean(status.getDescription()) + ": only the role admin sees keys and clients";

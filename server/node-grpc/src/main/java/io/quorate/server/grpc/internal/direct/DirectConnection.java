@@ -1,5 +1,6 @@
 package io.quorate.server.grpc.internal.direct;
 
+import io.quorate.internal.files.ReleaseNumber;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -204,6 +205,10 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void logIn(final Hello hello) {
+        if (ReleaseNumber.isTooOld(hello.release())) {
+            endWith("the client " + ReleaseNumber.upgradeAdvice(hello.release()));
+            return;
+        }
         if (hello.needs() != 0) {
             endWith("the client needs features that this node lacks (0x" + Integer.toHexString(hello.needs())
                     + "): upgrade the node");

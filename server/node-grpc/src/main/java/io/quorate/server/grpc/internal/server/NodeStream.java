@@ -1,5 +1,6 @@
 package io.quorate.server.grpc.internal.server;
 
+import io.quorate.internal.files.ReleaseNumber;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -86,11 +87,10 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
             final GrpcNodeServerOptions options,
             final ClientLimits clients) {
         final ServerCallHandler<InputStream, InputStream> handler = (call, headers) -> {
-            if (!headers.containsKey(StreamMethod.RING_FLAGS)) {
-                // Such a client could not read this node's ring.
+            final int release = ConnectionTraffic.releaseOf(call, headers);
+            if (ReleaseNumber.isTooOld(release)) {
                 call.close(
-                        Status.FAILED_PRECONDITION.withDescription(
-                                "upgrade the client: its stream has no header " + StreamMethod.RING_FLAGS.name()),
+                        Status.FAILED_PRECONDITION.withDescription("the client " + ReleaseNumber.upgradeAdvice(release)),
                         new Metadata());
                 return new ServerCall.Listener<>() {};
             }

@@ -2,7 +2,6 @@ package io.quorate.server.grpc.internal.server;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.grpc.Grpc;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.grpc.stub.ServerCalls;
@@ -10,7 +9,6 @@ import io.grpc.stub.StreamObserver;
 import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.StorageNode;
 import io.quorate.node.internal.Nodes;
-import io.quorate.node.internal.PeerProtocol;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.peer.SalvageDeferredException;
 import io.quorate.proto.v1.ScanEntry;
@@ -19,7 +17,6 @@ import io.quorate.proto.v1.ScanResponse;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.grpc.internal.wire.WireFailure;
-import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -61,40 +58,20 @@ public final class ScanService implements AutoCloseable {
     }
 
     ServerCallHandler<ScanRequest, ScanResponse> handler() {
-        return (call, headers) -> {
-            final Object connection =
-                    Objects.requireNonNullElse(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), call);
-            return ServerCalls.<ScanRequest, ScanResponse>asyncUnaryCall(
-                            (request, observer) -> admit(request, connection, observer))
-                    .startCall(call, headers);
-        };
+        return ServerCalls.asyncUnaryCall(this::admit);
     }
 
-    /** The node must learn nothing from a member that is too old, and must not be fenced by it. Only members of its ring can be asked. */
-    private void admit(
-            final ScanRequest request, final Object connection, final StreamObserver<ScanResponse> observer) {
-        final PeerProtocol sync = Nodes.partsOf(node).sync();
-        if (sync == null || !request.hasFrom() || request.getRelease() >= ReleaseNumber.OLDEST_PEER) {
-            submit(request, observer);
-        } else if (!request.hasHistory()) {
-            refuse(request, observer, ReleaseNumber.upgradeAdvice(ReleaseNumber.UNKNOWN));
+    /** The node must learn nothing from a member that is too old, and must not be fenced by it. */
+    private void admit(final ScanRequest request, final StreamObserver<ScanResponse> observer) {
+        if (request.hasFrom() && ReleaseNumber.isTooOld(request.getRelease())) {
+            fail(
+                    observer,
+                    ReplicaListener.REFUSED,
+                    ReplicaListener.CODE_UNKNOWN,
+                    request.getFrom().getMember() + " " + ReleaseNumber.upgradeAdvice(request.getRelease()));
         } else {
-            sync.network().checkRelease(request.getFrom().getMember(), connection, problem -> {
-                if (problem == null) {
-                    submit(request, observer);
-                } else {
-                    refuse(request, observer, problem);
-                }
-            });
+            submit(request, observer);
         }
-    }
-
-    private void refuse(final ScanRequest request, final StreamObserver<ScanResponse> observer, final String problem) {
-        fail(
-                observer,
-                ReplicaListener.REFUSED,
-                ReplicaListener.CODE_UNKNOWN,
-                request.getFrom().getMember() + " " + problem);
     }
 
     @Override

@@ -193,12 +193,8 @@ public final class StoreMessages {
             peer.setRemembered(RosterMessages.of(remembered));
         }
         final PeerResult result = answer.result();
-        // 0.9.0 also reads this flag of a handshake, and takes an answer about ranges only with the field for their
-        // digests.
-        peer.setHelp(
-                result instanceof PeerResult.Known
-                        ? answer.votes() && answer.knowsAsker()
-                        : !(result instanceof PeerResult.Refused));
+        peer.setHelp(!(result instanceof PeerResult.Refused));
+        // 0.10.0 takes an answer about ranges only with the field for their digests.
         if (call.ranges() != null) {
             peer.setPartDigests(PartDigests.getDefaultInstance());
         }
@@ -232,12 +228,6 @@ public final class StoreMessages {
     /** The answer to a call, which decides what the fields of the response mean. */
     public static PeerAnswer of(final PeerCall call, final ScanResponse response) {
         final PeerInfo peer = response.getPeer();
-        if (!peer.hasHistory()) {
-            throw new IllegalArgumentException(ReleaseNumber.upgradeAdvice(ReleaseNumber.UNKNOWN));
-        }
-        if (call.ranges() != null && !peer.hasPartDigests()) {
-            throw new IllegalArgumentException("does not understand comparisons: upgrade it to 0.9.0 first");
-        }
         return new PeerAnswer(
                 RosterMessages.of(peer.getSelf()),
                 RosterMessages.of(peer.getStanding()),

@@ -1,5 +1,10 @@
 package io.quorate.server.grpc.internal.server;
 
+import io.quorate.transport.internal.Introduction;
+import io.quorate.transport.grpc.internal.wire.ClientHeaders;
+import io.quorate.proto.kvstore.RingStateRequest;
+import io.quorate.proto.kvstore.KVStoreGrpc;
+import io.grpc.stub.MetadataUtils;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -47,6 +52,7 @@ import org.junit.jupiter.api.Test;
 /** The node's end of a stream, against a client that sends what a test likes, and against the real one. */
 class NodeStreamTest {
 
+    private static final Metadata.Key<String> RELEASE = Metadata.Key.of("quorate-release", Metadata.ASCII_STRING_MARSHALLER);
     @Test
     void shouldAnswerAllRequestsOfAFrameInOneFrame() {
         try (TestNode node = new TestNode();
@@ -64,19 +70,47 @@ class NodeStreamTest {
     }
 
     @Test
-    void shouldAdviseAnUpgradeWhenAClientDoesNotSayWhichRingsItReads() {
+    void shouldAdviseAnUpgradeWhenAClientTellsNoRelease() {
         try (TestNode node = new TestNode();
                 RawClient client = new RawClient(
                         NettyChannelBuilder.forTarget("dns:///" + node.address())
                                 .usePlaintext()
                                 .build(),
                         true,
-                        new Metadata())) {
+                        headersWithoutRelease())) {
             final Status status = client.awaitEnd();
 
             assertEquals(Status.Code.FAILED_PRECONDITION, status.getCode());
-            assertTrue(String.valueOf(status.getDescription()).startsWith("upgrade the client"), status::toString);
+            assertEquals("the client runs a release before 0.10.0: upgrade it to 0.10.0 first", status.getDescription());
         }
+    }
+
+    @Test
+    void shouldServeAStreamWhenOnlyTheFirstCallOfItsConnectionHasToldTheRelease() throws Exception {
+        try (TestNode node = new TestNode()) {
+            final ManagedChannel channel = NettyChannelBuilder.forTarget("dns:///" + node.address())
+                    .usePlaintext()
+                    .build();
+            final Metadata introduction = ClientHeaders.of(Introduction.NONE);
+            introduction.put(RELEASE, "10");
+            assertTrue(KVStoreGrpc.newBlockingStub(channel)
+                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(introduction))
+                    .withDeadlineAfter(Wire.PATIENCE_NS, TimeUnit.NANOSECONDS)
+                    .getRingState(RingStateRequest.getDefaultInstance())
+                    .hasRing());
+            try (RawClient client = new RawClient(channel, true, headersWithoutRelease())) {
+                client.call.halfClose();
+
+                assertEquals(Status.Code.OK, client.awaitEnd().getCode());
+            }
+        }
+    }
+
+    /** As 0.9.0 and 0.10.0 open a stream. */
+    private static Metadata headersWithoutRelease() {
+        final Metadata headers = StreamMethod.headersOfClient();
+        headers.discardAll(RELEASE);
+        return headers;
     }
 
     @Test
