@@ -857,7 +857,7 @@
   <profiles>
     <!--
       Sources for the README's install, so that an IDE shows the Javadoc. The launcher stops before verify, and a quick build with
-      tests lacks this profile. It comes first so that full and release override its execution, and attach no second jar.
+      tests lacks this profile. It comes first so that checks and release override its execution, and attach no second jar.
     -->
     <profile>
       <id>installed-sources</id>
@@ -886,7 +886,7 @@
     </profile>
     <!-- The normal build, with every check. Off with -Dquick. -->
     <profile>
-      <id>full</id>
+      <id>checks</id>
       <activation>
         <property>
           <name>!quick</name>
@@ -1092,7 +1092,7 @@
               </pomElements>
             </configuration>
           </plugin>
-          <!-- As in the full build, which -Dquick leaves out. -->
+          <!-- As in the profile checks, which -Dquick leaves out. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
