@@ -202,6 +202,7 @@ public final class StoreMessages {
         return out;
     }
 
+    /** A peer of 0.10.0 writes and reads {@code equal_parts} in place of three fields, so both forms are sent and read. */
     private static void write(final PeerResult result, final ScanResponse.Builder out, final PeerInfo.Builder peer) {
         if (result instanceof PeerResult.Records records) {
             records.entries().forEach(entry -> out.addEntries(of(entry)));
@@ -217,11 +218,11 @@ public final class StoreMessages {
         } else if (result instanceof PeerResult.Digests digests) {
             Arrays.stream(digests.ofParts()).forEach(peer.getPartDigestsBuilder()::addDigests);
         } else if (result instanceof PeerResult.EqualParts equal) {
-            peer.setEqualParts(equal.bits());
+            peer.setEqualDigests(equal.bits()).setEqualParts(equal.bits());
         } else if (result instanceof PeerResult.HeldInCopy held) {
-            peer.setEqualParts(held.floor());
+            peer.setCopyFloor(held.floor()).setEqualParts(held.floor());
         } else if (result instanceof PeerResult.Strays strays) {
-            peer.setEqualParts(strays.areNone() ? 1 : 0);
+            peer.setNoStrays(strays.areNone()).setEqualParts(strays.areNone() ? 1 : 0);
         }
     }
 
@@ -255,7 +256,7 @@ public final class StoreMessages {
             return new PeerResult.Refused();
         }
         if (request instanceof PeerRequest.Comparison) {
-            return new PeerResult.EqualParts(peer.getEqualParts());
+            return new PeerResult.EqualParts(peer.hasEqualDigests() ? peer.getEqualDigests() : peer.getEqualParts());
         }
         if (request instanceof PeerRequest.Digests) {
             return new PeerResult.Digests(of(peer.getPartDigests()));
@@ -268,11 +269,11 @@ public final class StoreMessages {
                     entries, peer.getChecksum(), next.isEmpty() ? null : next.toByteArray(), peer.getDamaged());
         }
         if (request instanceof PeerRequest.LookUpInCopy) {
-            return new PeerResult.HeldInCopy(entries, peer.getChecksum(), peer.getEqualParts());
+            return new PeerResult.HeldInCopy(entries, peer.getChecksum(), peer.hasCopyFloor() ? peer.getCopyFloor() : peer.getEqualParts());
         }
         if (request instanceof PeerRequest.PurgeAtomic purge && purge.step() == PurgeStep.CONFIRM) {
             return purge.records().isEmpty()
-                    ? new PeerResult.Strays(peer.getEqualParts() == 1)
+                    ? new PeerResult.Strays(peer.hasNoStrays() ? peer.getNoStrays() : peer.getEqualParts() == 1)
                     : new PeerResult.Held(entries, peer.getChecksum());
         }
         return request instanceof PeerRequest.LookUp
