@@ -1,10 +1,10 @@
 package io.quorate.transport.direct;
 
-import io.quorate.internal.files.ReleaseNumber;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.internal.files.Identity;
 import io.quorate.internal.files.Pem;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.internal.tls.TlsFiles;
 import io.quorate.testkit.server.internal.TestCertificate;
 import io.quorate.transport.internal.Introduction;

@@ -1,9 +1,9 @@
 package io.quorate.transport.direct;
 
-import io.quorate.internal.files.ReleaseNumber;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplyFields;

@@ -1,7 +1,5 @@
 package io.quorate.server.grpc.internal.calls;
 
-import java.util.TreeSet;
-import java.util.Set;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -20,7 +18,9 @@ import io.quorate.transport.grpc.internal.client.channel.Causes;
 import io.quorate.transport.grpc.internal.client.channel.Channels;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

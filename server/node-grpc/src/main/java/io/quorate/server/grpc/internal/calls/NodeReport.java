@@ -109,8 +109,8 @@ public record NodeReport(
             final String commit = told.getCommit();
             final boolean isTooOld = ReleaseNumber.isTooOld(told.getRelease());
             // A peer's text ends up on a terminal. A server without a ring is no Quorate node.
-            final Build build =
-                    new Build(BuildCommit.isHash(commit) ? commit : null, told.getRelease(), isTooOld && told.hasRing());
+            final Build build = new Build(
+                    BuildCommit.isHash(commit) ? commit : null, told.getRelease(), isTooOld && told.hasRing());
             if (isTooOld) {
                 return ofOnly(build);
             }

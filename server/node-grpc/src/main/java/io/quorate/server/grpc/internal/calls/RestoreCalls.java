@@ -1,10 +1,10 @@
 package io.quorate.server.grpc.internal.calls;
 
-import io.quorate.internal.files.ReleaseNumber;
 import com.google.protobuf.ByteString;
 import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.internal.net.PeerText;
 import io.quorate.node.internal.ClockResetStep;
 import io.quorate.node.internal.RecordImport;
@@ -277,11 +277,9 @@ public final class RestoreCalls implements AutoCloseable {
                 .setIsRestoring(value)
                 .setLabel(label)
                 .build();
-        sameStore(call(
-                        TOO_OLD,
-                        deadline -> RestoreGrpc.newBlockingStub(channel.get())
-                                .withDeadline(deadline)
-                                .setRestoring(request))
+        sameStore(call(TOO_OLD, deadline -> RestoreGrpc.newBlockingStub(channel.get())
+                        .withDeadline(deadline)
+                        .setRestoring(request))
                 .getNode());
     }
 
@@ -330,11 +328,9 @@ public final class RestoreCalls implements AutoCloseable {
                 .setFingerprint(fingerprintOf(ring))
                 .addAllEntries(records.stream().map(RecordMessages::of).toList())
                 .build();
-        final ImportResponse response =
-                call(TOO_OLD, deadline -> RestoreGrpc.newBlockingStub(
-                                channel.get())
-                        .withDeadline(deadline)
-                        .importRecords(request));
+        final ImportResponse response = call(TOO_OLD, deadline -> RestoreGrpc.newBlockingStub(channel.get())
+                .withDeadline(deadline)
+                .importRecords(request));
         sameStore(response.getNode());
         return response.getEffectsList().stream().map(RecordMessages::effectOf).toList();
     }
@@ -352,11 +348,9 @@ public final class RestoreCalls implements AutoCloseable {
                 .setRingEpoch(ring.epoch())
                 .setFingerprint(fingerprintOf(ring))
                 .build();
-        sameStore(call(
-                        TOO_OLD,
-                        deadline -> RestoreGrpc.newBlockingStub(channel.get())
-                                .withDeadline(deadline)
-                                .resetClock(request))
+        sameStore(call(TOO_OLD, deadline -> RestoreGrpc.newBlockingStub(channel.get())
+                        .withDeadline(deadline)
+                        .resetClock(request))
                 .getNode());
     }
 

@@ -1,9 +1,9 @@
 package io.quorate.server.grpc.internal.calls;
 
-import io.quorate.internal.files.ReleaseNumber;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.internal.net.PeerText;
 import io.quorate.proto.v1.SampleRequest;
 import io.quorate.proto.v1.SampleResponse;

@@ -1,6 +1,5 @@
 package io.quorate.server.grpc.internal.direct;
 
-import io.quorate.internal.files.ReleaseNumber;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -9,6 +8,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.DecoderException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.server.grpc.internal.server.gate.ConnectionLimit;
 import io.quorate.serving.internal.access.Access;
 import io.quorate.serving.internal.access.GuardedNode;

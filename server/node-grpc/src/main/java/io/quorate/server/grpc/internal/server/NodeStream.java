@@ -1,11 +1,11 @@
 package io.quorate.server.grpc.internal.server;
 
-import io.quorate.internal.files.ReleaseNumber;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.NodeFrame;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageNode;
@@ -90,7 +90,8 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
             final int release = ConnectionTraffic.releaseOf(call, headers);
             if (ReleaseNumber.isTooOld(release)) {
                 call.close(
-                        Status.FAILED_PRECONDITION.withDescription("the client " + ReleaseNumber.upgradeAdvice(release)),
+                        Status.FAILED_PRECONDITION.withDescription(
+                                "the client " + ReleaseNumber.upgradeAdvice(release)),
                         new Metadata());
                 return new ServerCall.Listener<>() {};
             }

@@ -269,7 +269,8 @@ public final class StoreMessages {
                     entries, peer.getChecksum(), next.isEmpty() ? null : next.toByteArray(), peer.getDamaged());
         }
         if (request instanceof PeerRequest.LookUpInCopy) {
-            return new PeerResult.HeldInCopy(entries, peer.getChecksum(), peer.hasCopyFloor() ? peer.getCopyFloor() : peer.getEqualParts());
+            return new PeerResult.HeldInCopy(
+                    entries, peer.getChecksum(), peer.hasCopyFloor() ? peer.getCopyFloor() : peer.getEqualParts());
         }
         if (request instanceof PeerRequest.PurgeAtomic purge && purge.step() == PurgeStep.CONFIRM) {
             return purge.records().isEmpty()

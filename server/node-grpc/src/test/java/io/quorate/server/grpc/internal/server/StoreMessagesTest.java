@@ -1,6 +1,5 @@
 package io.quorate.server.grpc.internal.server;
 
-import io.quorate.node.internal.ring.Range;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +11,7 @@ import io.quorate.node.internal.message.PeerResult;
 import io.quorate.node.internal.message.RangeDigests;
 import io.quorate.node.internal.message.RangeQuery;
 import io.quorate.node.internal.peer.PeerRequest;
+import io.quorate.node.internal.ring.Range;
 import io.quorate.proto.v1.ScanResponse;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
@@ -83,6 +83,20 @@ class StoreMessagesTest {
     private static ScanResponse.Builder responseTo(final PeerRequest request, final PeerResult result) {
         return StoreMessages.of(
                 callOf(request),
-                new PeerAnswer(STORE, Standing.VOTES, false, true, null, 0, true, 1, "", ClusterHistory.UNKNOWN, 0, 0, 0, result));
+                new PeerAnswer(
+                        STORE,
+                        Standing.VOTES,
+                        false,
+                        true,
+                        null,
+                        0,
+                        true,
+                        1,
+                        "",
+                        ClusterHistory.UNKNOWN,
+                        0,
+                        0,
+                        0,
+                        result));
     }
 }
