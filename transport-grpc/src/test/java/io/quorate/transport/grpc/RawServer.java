@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Listens on a loopback port and does what a test wants with every connection; no server of ours. */
-final class RawServer implements AutoCloseable {
+public final class RawServer implements AutoCloseable {
     /** What to do with a connection; it stays open until the server is closed, unless this closes it. */
-    interface Talk {
+    public interface Talk {
         void with(Socket socket) throws IOException;
     }
 
@@ -20,7 +20,7 @@ final class RawServer implements AutoCloseable {
     private final List<Socket> accepted = new CopyOnWriteArrayList<>();
     private volatile IOException lastProblem;
 
-    RawServer(final Talk talk) {
+    public RawServer(final Talk talk) {
         try {
             listening = new ServerSocket(Ports.take(), 16, InetAddress.getLoopbackAddress());
         } catch (final IOException e) {
@@ -31,16 +31,16 @@ final class RawServer implements AutoCloseable {
         accepting.start();
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + listening.getLocalPort();
     }
 
     /** For a test that wonders why; null when nothing went wrong. */
-    IOException lastProblem() {
+    public IOException lastProblem() {
         return lastProblem;
     }
 
-    int acceptedCount() {
+    public int acceptedCount() {
         return accepted.size();
     }
 

@@ -23,9 +23,9 @@ import java.util.function.LongSupplier;
 public final class Wire {
     public static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
     /** For dials: on a busy machine, the first one of a JVM loads classes for longer than the default allows. */
-    static final Duration PATIENCE = Duration.ofNanos(PATIENCE_NS);
+    public static final Duration PATIENCE = Duration.ofNanos(PATIENCE_NS);
 
-    static final GrpcTransportOptions PATIENT =
+    public static final GrpcTransportOptions PATIENT =
             GrpcTransportOptions.builder().dialTimeout(PATIENCE).build();
     private static final long REDIAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -84,7 +84,7 @@ public final class Wire {
     }
 
     /** Dials once more after a disconnect; returns the cause that was told for the new failure. */
-    String dialInVainAgain() {
+    public String dialInVainAgain() {
         final int told = listener.states().size();
         connection.connect();
         Poll.until("a state is told after connect", () -> listener.states().size() > told);

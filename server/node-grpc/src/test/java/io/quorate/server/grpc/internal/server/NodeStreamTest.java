@@ -1,10 +1,5 @@
 package io.quorate.server.grpc.internal.server;
 
-import io.quorate.transport.internal.Introduction;
-import io.quorate.transport.grpc.internal.wire.ClientHeaders;
-import io.quorate.proto.kvstore.RingStateRequest;
-import io.quorate.proto.kvstore.KVStoreGrpc;
-import io.grpc.stub.MetadataUtils;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +10,10 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.quorate.proto.kvstore.KVStoreGrpc;
+import io.quorate.proto.kvstore.RingStateRequest;
+import io.quorate.server.grpc.TestNode;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.contract.NodeBehaviour;
 import io.quorate.testkit.internal.CallEnd;
@@ -25,9 +24,10 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
-import io.quorate.transport.grpc.TestNode;
 import io.quorate.transport.grpc.Wire;
+import io.quorate.transport.grpc.internal.wire.ClientHeaders;
 import io.quorate.transport.grpc.internal.wire.StreamMethod;
+import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
 import io.quorate.transport.internal.frame.RequestFrameWriter;
@@ -52,7 +52,9 @@ import org.junit.jupiter.api.Test;
 /** The node's end of a stream, against a client that sends what a test likes, and against the real one. */
 class NodeStreamTest {
 
-    private static final Metadata.Key<String> RELEASE = Metadata.Key.of("quorate-release", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> RELEASE =
+            Metadata.Key.of("quorate-release", Metadata.ASCII_STRING_MARSHALLER);
+
     @Test
     void shouldAnswerAllRequestsOfAFrameInOneFrame() {
         try (TestNode node = new TestNode();
@@ -81,7 +83,8 @@ class NodeStreamTest {
             final Status status = client.awaitEnd();
 
             assertEquals(Status.Code.FAILED_PRECONDITION, status.getCode());
-            assertEquals("the client runs a release before 0.10.0: upgrade it to 0.10.0 first", status.getDescription());
+            assertEquals(
+                    "the client runs a release before 0.10.0: upgrade it to 0.10.0 first", status.getDescription());
         }
     }
 

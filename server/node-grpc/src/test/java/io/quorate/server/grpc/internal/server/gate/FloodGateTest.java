@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.quorate.server.grpc.TestNode;
 import io.quorate.testkit.server.internal.TestAuthority;
 import io.quorate.testkit.server.internal.TestCertificate;
 import io.quorate.transport.ReplicaListener;
@@ -12,7 +13,6 @@ import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.GrpcWire;
-import io.quorate.transport.grpc.TestNode;
 import io.quorate.transport.grpc.Wire;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,6 +1,5 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
-import io.quorate.internal.files.ReleaseNumber;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +13,7 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
@@ -37,8 +37,6 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
-import io.quorate.server.grpc.GrpcNodeServer;
-import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.server.grpc.internal.calls.GrpcPeers;
 import io.quorate.server.grpc.internal.calls.NodeReport;
 import io.quorate.server.grpc.internal.server.StoreMessages;
@@ -47,6 +45,9 @@ import io.quorate.testkit.server.internal.TestAuthority;
 import io.quorate.testkit.server.internal.TestCertificate;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.grpc.GrpcTls;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.Wire;
 import io.quorate.transport.grpc.internal.client.channel.Channels;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,7 +70,6 @@ class GrpcPeersTest {
     private static final NodeDescriptor B = NodeDescriptor.of("b.example:1");
     private static final String NOBODY = "127.0.0.1:1";
     private static final int LARGE = 5 << 20;
-    private static final Duration PATIENCE = Duration.ofNanos(Wire.PATIENCE_NS);
     private static final String ADVICE = "runs a release before 0.10.0: upgrade it to 0.10.0 first";
 
     /** A node of a ring of two, with what it needs to sync. */
@@ -125,9 +125,13 @@ class GrpcPeersTest {
                         @Override
                         public void getRingState(
                                 final RingStateRequest request, final StreamObserver<RingStateResponse> observer) {
-                            observer.onNext(KVStoreGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE).getRingState(request).toBuilder()
-                                    .setRelease(isUpgraded ? 10 : 9)
-                                    .build());
+                            observer.onNext(
+                                    KVStoreGrpc.newBlockingStub(channel)
+                                            .withDeadlineAfter(Wire.PATIENCE)
+                                            .getRingState(request)
+                                            .toBuilder()
+                                            .setRelease(isUpgraded ? 10 : 9)
+                                            .build());
                             observer.onCompleted();
                         }
                     })
@@ -147,7 +151,7 @@ class GrpcPeersTest {
     }
 
     private static ReplicaGrpc.ReplicaBlockingStub replicaOn(final Channel channel) {
-        return ReplicaGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE);
+        return ReplicaGrpc.newBlockingStub(channel).withDeadlineAfter(Wire.PATIENCE);
     }
 
     private static Channel channelTo(final GrpcTransport transport, final int port) {
@@ -165,11 +169,14 @@ class GrpcPeersTest {
             Poll.until("the peer votes", () -> b.node.standing() == Standing.VOTES);
             try (Member a = new Member(A, B, old.address(), SyncOptions.NEVER);
                     GrpcTransport transport = GrpcTransport.create()) {
-                Poll.until("the node tells why it waits", () -> rosterOf(a).progress().contains(B.name() + " (" + ADVICE + ")"));
+                Poll.until(
+                        "the node tells why it waits",
+                        () -> rosterOf(a).progress().contains(B.name() + " (" + ADVICE + ")"));
                 assertEquals(1, rosterOf(a).stores().size());
                 final NodeReport.Build build = buildOf(transport, old);
                 assertTrue(build.isTooOld());
-                assertEquals("runs release 9: upgrade it to 0.10.0 first", ReleaseNumber.upgradeAdvice(build.release()));
+                assertEquals(
+                        "runs release 9: upgrade it to 0.10.0 first", ReleaseNumber.upgradeAdvice(build.release()));
 
                 old.isUpgraded = true;
 
@@ -179,8 +186,10 @@ class GrpcPeersTest {
         }
     }
 
-    private static NodeReport.Build buildOf(final GrpcTransport transport, final Release9 node) throws InterruptedException {
-        final Map<String, NodeReport> reports = NodeReport.ask(transport, List.of(B.withAddress(node.address())), PATIENCE);
+    private static NodeReport.Build buildOf(final GrpcTransport transport, final Release9 node)
+            throws InterruptedException {
+        final Map<String, NodeReport> reports =
+                NodeReport.ask(transport, List.of(B.withAddress(node.address())), Wire.PATIENCE);
         return Objects.requireNonNull(reports.get(B.name())).build();
     }
 
@@ -194,7 +203,8 @@ class GrpcPeersTest {
             final Roster before = rosterOf(a);
 
             for (final String caller : List.of(B.name(), "unlisted.example:1")) {
-                final StatusRuntimeException refusal = assertThrows(StatusRuntimeException.class, () -> replicaOn(channel).scan(fenceOf(caller, 0)));
+                final StatusRuntimeException refusal = assertThrows(
+                        StatusRuntimeException.class, () -> replicaOn(channel).scan(fenceOf(caller, 0)));
                 assertEquals(caller + " " + ADVICE, refusal.getStatus().getDescription());
             }
             assertEquals(before.number(), rosterOf(a).number());
@@ -251,7 +261,7 @@ class GrpcPeersTest {
         try (GrpcTransport transport = GrpcTransport.create()) {
             final NodeDescriptor node = NodeDescriptor.of("127.0.0.1:" + member.server.port());
             return HealthGrpc.newBlockingStub(Channels.of(transport).open(node, true, () -> {}))
-                    .withDeadlineAfter(PATIENCE)
+                    .withDeadlineAfter(Wire.PATIENCE)
                     .check(HealthCheckRequest.newBuilder()
                             .setService(GrpcNodeServer.VOTE)
                             .build())

@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,11 +10,13 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.quorum.WriteOrder;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.server.grpc.GrpcNodeServer;
-import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.Ports;
 import io.quorate.time.SystemEnv;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.Transports;
+import io.quorate.transport.grpc.Wire;
 import io.quorate.transport.grpc.internal.client.Traffic;
 import io.quorate.transport.internal.frame.FrameFormat;
 import java.io.IOException;
@@ -83,13 +85,15 @@ class TrafficTest {
 
     @Test
     void shouldTakeThreeFramesEachWayForAGetAndForAPut() {
-        final Traffic.Counts start = transport.runtime().traffic().counts();
+        final Traffic.Counts start = Transports.runtimeOf(transport).traffic().counts();
         client.put(key(1), VALUE, WITHOUT_PREVIOUS);
         awaitStillness();
-        final Traffic.Counts put = transport.runtime().traffic().counts().since(start);
+        final Traffic.Counts put =
+                Transports.runtimeOf(transport).traffic().counts().since(start);
         client.get(key(1));
         awaitStillness();
-        final Traffic.Counts get = transport.runtime().traffic().counts().since(start);
+        final Traffic.Counts get =
+                Transports.runtimeOf(transport).traffic().counts().since(start);
 
         assertEquals(
                 new Traffic.Counts(
@@ -125,14 +129,15 @@ class TrafficTest {
         // A client that does not know the size of its values begins with one key.
         client.getAll(entries.keySet());
         awaitStillness();
-        final Traffic.Counts start = transport.runtime().traffic().counts();
+        final Traffic.Counts start = Transports.runtimeOf(transport).traffic().counts();
         client.putAll(entries);
         awaitStillness();
-        final Traffic.Counts put = transport.runtime().traffic().counts().since(start);
+        final Traffic.Counts put =
+                Transports.runtimeOf(transport).traffic().counts().since(start);
         client.getAll(entries.keySet());
         awaitStillness();
         final Traffic.Counts get =
-                since(put, transport.runtime().traffic().counts().since(start));
+                since(put, Transports.runtimeOf(transport).traffic().counts().since(start));
 
         assertEquals(NODES * keys, put.requestsSent());
         assertEquals(NODES, put.framesSent());
@@ -152,7 +157,7 @@ class TrafficTest {
             client.putAll(entries);
         }
         awaitStillness();
-        final Traffic.Counts counts = transport.runtime().traffic().counts();
+        final Traffic.Counts counts = Transports.runtimeOf(transport).traffic().counts();
         assertTrue(counts.requestsSent() >= 20 * 300 * NODES);
         assertEquals(counts.requestsSent(), counts.repliesReceived());
     }
@@ -167,11 +172,11 @@ class TrafficTest {
 
     /** The late answers have come, too. A transport with nothing in flight has given back every place. */
     private void awaitStillness() {
-        Poll.until("all is still", () -> transport.inFlight() == 0 && allCounted());
+        Poll.until("all is still", () -> Transports.inFlightOf(transport) == 0 && allCounted());
     }
 
     private boolean allCounted() {
-        final Traffic.Counts counts = transport.runtime().traffic().counts();
+        final Traffic.Counts counts = Transports.runtimeOf(transport).traffic().counts();
         return counts.requestsSent() == counts.repliesReceived();
     }
 }

@@ -1,12 +1,10 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.server.grpc.GrpcNodeServer;
-import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.testkit.contract.GatedEngine;
 import io.quorate.time.SystemEnv;
 import java.io.IOException;

@@ -1,13 +1,14 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.server.grpc.GrpcNodeServer;
-import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.testkit.contract.GatedEngine;
 import io.quorate.testkit.contract.ReplicaHarness;
 import io.quorate.testkit.contract.internal.ContractNodes;
 import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.Transport;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.GrpcWire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +17,12 @@ import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.Ports;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.GrpcWire;
+import io.quorate.transport.grpc.RawServer;
+import io.quorate.transport.grpc.Transports;
+import io.quorate.transport.grpc.Wire;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -164,7 +170,7 @@ class QuietLibraryTest {
                         .build());
                 final ReplicaConnection connection =
                         new Wire(transport, node.address()).dial().connection();
-                transport.runtime().onLoop(transport::close);
+                Transports.runtimeOf(transport).onLoop(transport::close);
                 int result = ReplicaConnection.ACCEPTED;
                 for (int id = 1; result != ReplicaConnection.CLOSED; id++) {
                     result = connection.send(id, Wire.read("k"), System.nanoTime() + Wire.PATIENCE_NS);

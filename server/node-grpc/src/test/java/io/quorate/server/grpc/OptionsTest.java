@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,9 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.node.internal.FileBudget;
 import io.quorate.ring.internal.HostPort;
-import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.server.grpc.internal.server.ListenAddress;
 import io.quorate.serving.internal.limits.ConnectionBudget;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.LegacyServers;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,8 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import io.quorate.testkit.contract.ReplicaHarness;
 import io.quorate.testkit.contract.ReplicaTransportContract;
+import io.quorate.transport.grpc.GrpcWire;
 import org.junit.jupiter.api.Tag;
 
 /** The contract by unary calls. */

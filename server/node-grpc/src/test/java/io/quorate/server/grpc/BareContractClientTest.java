@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,6 +18,8 @@ import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.contract.NodeBehaviour;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.Wire;
 import io.quorate.transport.grpc.internal.wire.WireFailure;
 import io.quorate.transport.grpc.legacy.GetRequest;
 import io.quorate.transport.grpc.legacy.GetResponse;

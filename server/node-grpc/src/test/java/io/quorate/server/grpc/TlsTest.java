@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -23,8 +23,6 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.quorate.QuorateClient;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.server.grpc.GrpcNodeServer;
-import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.server.grpc.internal.server.gate.ConnectionGate;
 import io.quorate.server.grpc.internal.server.gate.ConnectionLimit;
 import io.quorate.server.grpc.internal.server.gate.TlsGate;
@@ -36,6 +34,10 @@ import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.internal.TestAuthority;
 import io.quorate.testkit.server.internal.TestCertificate;
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.grpc.GrpcTls;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.Wire;
 import io.quorate.transport.grpc.internal.client.channel.Channels;
 import io.quorate.transport.grpc.internal.netty.GrpcCredentials;
 import io.quorate.transport.grpc.internal.netty.NettyIo;

@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,11 +10,13 @@ import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.server.grpc.GrpcNodeServer;
-import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.testkit.internal.Ports;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.Transports;
+import io.quorate.transport.grpc.Wire;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -108,7 +110,7 @@ public class Ipv6Test {
     @Test
     void shouldDialAHostWithAnUnderscore() {
         try (TestNode node = new TestNode();
-                GrpcTransport transport = GrpcTransport.create(
+                GrpcTransport transport = Transports.create(
                         GrpcTransportOptions.DEFAULT,
                         System::nanoTime,
                         server -> List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port())))) {

@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -8,6 +8,11 @@ import io.quorate.testkit.internal.RecordingListener;
 import io.quorate.testkit.internal.ThrowingListener;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.GrpcWire;
+import io.quorate.transport.grpc.Transports;
+import io.quorate.transport.grpc.Wire;
 import io.quorate.transport.grpc.internal.client.channel.AddressLookup;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,7 +43,7 @@ class ForeignThrowablesTest {
             }
 
             assertEquals(List.of(ReplicaListener.CONNECTED), told.states());
-            Poll.until("nothing is in flight", () -> transport.inFlight() == 0);
+            Poll.until("nothing is in flight", () -> Transports.inFlightOf(transport) == 0);
         }
     }
 
@@ -46,7 +51,7 @@ class ForeignThrowablesTest {
     void shouldGiveRoomBackOnceWhenASendFailsAfterItWasEntered() {
         final AtomicBoolean broken = new AtomicBoolean();
         try (TestNode node = new TestNode();
-                GrpcTransport transport = GrpcTransport.create(
+                GrpcTransport transport = Transports.create(
                         GrpcTransportOptions.builder().wire(GrpcWire.UNARY).build(),
                         () -> {
                             if (broken.get()) {
@@ -65,7 +70,7 @@ class ForeignThrowablesTest {
                     wire.listener().await(id, Wire.PATIENCE_NS).code());
             broken.set(false);
             wire.connection().close();
-            assertEquals(0, transport.inFlight());
+            assertEquals(0, Transports.inFlightOf(transport));
         }
     }
 }

@@ -1,7 +1,8 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import io.quorate.testkit.contract.ReplicaHarness;
 import io.quorate.testkit.contract.ReplicaTransportContract;
+import io.quorate.transport.grpc.GrpcTransportOptions;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 

@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,12 +10,14 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.quorate.server.grpc.GrpcNodeServer;
-import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.testkit.contract.NodeBehaviour;
 import io.quorate.testkit.internal.CallEnd;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.GrpcWire;
+import io.quorate.transport.grpc.Wire;
 import io.quorate.transport.grpc.legacy.GetRequest;
 import io.quorate.transport.grpc.legacy.KVStoreGrpc;
 import java.io.IOException;

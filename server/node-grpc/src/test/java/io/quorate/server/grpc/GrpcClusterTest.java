@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,11 +9,11 @@ import io.quorate.QuorateClient;
 import io.quorate.engine.NodeStatus;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.server.grpc.GrpcNodeServer;
-import io.quorate.server.grpc.GrpcNodeServerOptions;
 import io.quorate.testkit.contract.internal.ContractNodes;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.Ports;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

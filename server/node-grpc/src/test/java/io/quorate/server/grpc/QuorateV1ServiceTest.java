@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,6 +19,8 @@ import io.quorate.proto.v1.ScanRequest;
 import io.quorate.proto.v1.ScanResponse;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.TestRequest;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.Wire;
 import io.quorate.version.Version;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +8,12 @@ import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.internal.TestAuthority;
 import io.quorate.testkit.server.internal.TestCertificate;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.grpc.GrpcTls;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.GrpcWire;
+import io.quorate.transport.grpc.Transports;
+import io.quorate.transport.grpc.Wire;
 import io.quorate.transport.grpc.internal.client.channel.AddressLookup;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +42,7 @@ class RenewalTest {
         for (final GrpcWire kind : GrpcWire.values()) {
             final AtomicInteger dials = new AtomicInteger();
             try (TestNode node = new TestNode(options -> options.tls(tls));
-                    GrpcTransport transport = GrpcTransport.create(
+                    GrpcTransport transport = Transports.create(
                             GrpcTransportOptions.builder()
                                     .wire(kind)
                                     .tls(tls)

@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +16,10 @@ import io.quorate.testkit.internal.Ports;
 import io.quorate.testkit.internal.RecordingListener;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.RawServer;
+import io.quorate.transport.grpc.Wire;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -7,6 +7,11 @@ import io.quorate.ring.internal.HostPort;
 import io.quorate.testkit.internal.Ports;
 import io.quorate.testkit.internal.TestReply;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.RawServer;
+import io.quorate.transport.grpc.Transports;
+import io.quorate.transport.grpc.Wire;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -27,7 +32,7 @@ class ResolvingTest {
     private volatile List<Integer> ports = List.of();
     private volatile IOException failure;
     private final GrpcTransport transport =
-            GrpcTransport.create(GrpcTransportOptions.DEFAULT, System::nanoTime, this::lookUp);
+            Transports.create(GrpcTransportOptions.DEFAULT, System::nanoTime, this::lookUp);
 
     @AfterEach
     void closeTransport() {

@@ -1,7 +1,8 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import io.quorate.testkit.contract.ReplicaHarness;
 import io.quorate.testkit.contract.ReplicaTransportContract;
+import io.quorate.transport.grpc.GrpcWire;
 
 /** The contract on the stream. */
 class GrpcTransportContractTest extends ReplicaTransportContract {

@@ -1,6 +1,8 @@
-package io.quorate.transport.grpc;
+package io.quorate.server.grpc;
 
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.Wire;
 import java.util.logging.LogManager;
 
 /** What {@link BareJvmTest} runs in a JVM of its own: a node, a client, a put and a get. */
