@@ -121,6 +121,7 @@ final class FakePeer implements ReplicaConnection {
     volatile long capabilities = Capabilities.QUORATE_NODE;
     volatile int sendResult = ACCEPTED;
     volatile boolean isReliable;
+    volatile boolean isHeard;
     /** What it answers to a question for the ring, at once; null keeps the question for the test. */
     volatile @Nullable RingState ring;
     /** First half of its store's UUID, whose second half is 1; 0 for a node that names no store. */
@@ -242,6 +243,11 @@ final class FakePeer implements ReplicaConnection {
     @Override
     public boolean isReliable() {
         return isReliable;
+    }
+
+    @Override
+    public boolean wasHeardWithin(final long periodNs) {
+        return isHeard;
     }
 
     @Override
