@@ -186,10 +186,19 @@ final class NoOverloadTest {
         });
     }
 
+    /** Only a delay of 3,000 ms is beyond the timeout. About 70% of the keys then have a quorum without the two slow nodes. */
     @Tag("full")
     @ParameterizedTest
-    @CsvSource({"3, 3, 300", "3, 3, 700", "5, 2, 400", "5, 2, 3000", "7, 2, 300", "11, 2, 300"})
-    void shouldRecoverWhenSomeNodesStaySlowAfterAnOverload(final int nodes, final int slowNodes, final int delayMs) {
+    @CsvSource({
+        "3, 3, 300, 100",
+        "3, 3, 700, 100",
+        "5, 2, 400, 100",
+        "5, 2, 3000, 65",
+        "7, 2, 300, 100",
+        "11, 2, 300, 100"
+    })
+    void shouldRecoverWhenSomeNodesStaySlowAfterAnOverload(
+            final int nodes, final int slowNodes, final int delayMs, final int servedPercent) {
         final LoadedCluster load = new LoadedCluster(nodes, 1, client -> true);
         load.limitCapacity(10 * MS, 0);
         load.offer(Job.PUT, 200.0 * nodes, 6 * SECOND);
@@ -198,9 +207,16 @@ final class NoOverloadTest {
                 .forEach(node -> load.cluster.network().route(0, node).setDistance(delayMs * MS));
         load.offer(Job.PUT, 200, 25 * SECOND);
         load.shedCount = 0;
+        final long sinceNs = load.world.nowNs();
         load.offer(Job.PUT, 200, 3 * SECOND);
+        load.awaitCalls();
 
         assertEquals(0, load.shedCount, "seed " + LoadedCluster.SEED);
+        final long begun = load.count(call -> call.beganNs() >= sinceNs);
+        final long served = load.count(call -> call.beganNs() >= sinceNs && call.result() == Result.SUCCEEDED);
+        assertTrue(
+                served > 0 && 100 * served >= servedPercent * begun,
+                served + " of " + begun + " puts have succeeded, with seed " + LoadedCluster.SEED);
     }
 
     @Tag("full")
