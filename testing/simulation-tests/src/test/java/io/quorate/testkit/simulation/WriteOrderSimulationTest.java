@@ -2,7 +2,6 @@ package io.quorate.testkit.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.testkit.check.Violation.Rule;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -28,23 +27,12 @@ final class WriteOrderSimulationTest {
         final Optional<String> failure = LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
                 .mapToObj(WriteOrderSimulationTest::run)
-                .filter(WriteOrderSimulationTest::hasWrongResult)
+                .filter(report -> !report.violations().stream().allMatch(RecoveryScriptsTest::isKnownLoss))
                 .map(SimulationReport::describe)
                 .findAny();
         System.out.println(SEEDS + " seeds from -Dquorate.firstSeed=" + FIRST);
 
         assertEquals(Optional.empty(), failure);
-    }
-
-    /** A slow recovery of the send window is only printed: it is the subject of other suites. */
-    private static boolean hasWrongResult(final SimulationReport report) {
-        final boolean isWrong = report.violations().stream()
-                .anyMatch(violation -> violation.rule() != Rule.NOT_RECOVERED
-                        || !violation.toString().contains("the last operation took"));
-        if (!isWrong && !report.passed()) {
-            System.out.println("seed " + report.options().seed() + ": " + report.violations());
-        }
-        return isWrong;
     }
 
     /** Every other seed has batches. All have calls that overlap within a client. */

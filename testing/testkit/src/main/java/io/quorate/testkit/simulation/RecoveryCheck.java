@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ final class RecoveryCheck {
     /** The second fault meets whatever the first has left in the client. */
     private static final int FAULTS = 2;
 
-    private enum Fault {
+    enum Fault {
         NODE_PAUSE,
         CLIENT_PAUSE,
         OVERLOAD,
@@ -61,19 +62,20 @@ final class RecoveryCheck {
 
     /** Runs on a cluster that has healed. */
     List<Violation> run() {
-        client.start(() -> {});
-        cluster.runUntil("a new client has started", SimulatedCluster.STEP_TIMEOUT_NS, client::hasStarted);
+        startClient();
         final List<Violation> violations = new ArrayList<>();
+        final List<Fault> faults = new ArrayList<>();
         for (int i = 0; i < FAULTS; i++) {
             awaitAllNodes();
             final Fault fault = Fault.values()[random.below(Fault.values().length)];
+            faults.add(fault);
             final int burst = random.chance(LARGE_BURST_PROBABILITY) ? LARGE_BURST : 1 + random.below(MAX_USUAL_BURST);
-            final String problem = problemAfter(fault, burst);
+            final String problem = problemAfter(burst, () -> injectAtRandom(fault));
             if (problem != null) {
                 violations.add(new Violation(
                         Violation.Rule.NOT_RECOVERED,
                         "(any)",
-                        "after " + fault + " under a burst of " + burst + ", " + problem,
+                        "after " + faults + ", the last under a burst of " + burst + ", " + problem,
                         List.of()));
             }
         }
@@ -81,14 +83,26 @@ final class RecoveryCheck {
         return violations;
     }
 
+    void startClient() {
+        client.start(() -> {});
+        cluster.runUntil("a new client has started", SimulatedCluster.STEP_TIMEOUT_NS, client::hasStarted);
+    }
+
+    /** For scripts: one burst into a fault of all nodes. Returns null if the client has recovered in time. */
+    @Nullable
+    String problemAfter(final Fault fault, final int burst, final long durationNs) {
+        awaitAllNodes();
+        return problemAfter(burst, () -> inject(fault, cluster.nodes(), durationNs));
+    }
+
     private void awaitAllNodes() {
         pass(REDIAL_NS + ROUND_TRIPS * cluster.roundTripNs());
     }
 
-    private @Nullable String problemAfter(final Fault fault, final int burst) {
+    private @Nullable String problemAfter(final int burst, final LongSupplier fault) {
         failure = null;
         start(burst);
-        final long allowedNs = inject(fault) + ROUND_TRIPS * cluster.roundTripNs();
+        final long allowedNs = fault.getAsLong() + ROUND_TRIPS * cluster.roundTripNs();
         final long endedNs = world.nowNs();
         start(LATER_OPERATIONS);
         cluster.runUntil("the burst has ended", SimulatedCluster.STEP_TIMEOUT_NS, () -> undecided == 0);
@@ -101,13 +115,16 @@ final class RecoveryCheck {
                 : "the last operation took " + tookNs + " ns more, of " + allowedNs + " allowed";
     }
 
-    /** Runs until the fault has ended. Returns the backoff that it justifies. */
-    private long inject(final Fault fault) {
+    private long injectAtRandom(final Fault fault) {
         final boolean hitsAll = random.below(2) == 0;
         final List<SimulatedNode> hit = cluster.nodes().stream()
                 .filter(node -> hitsAll || random.below(2) == 0)
                 .toList();
-        final long durationNs = random.between(0, Math.min(MAX_FAULT_NS, cluster.maxWriteDelayNs()));
+        return inject(fault, hit, random.between(0, Math.min(MAX_FAULT_NS, cluster.maxWriteDelayNs())));
+    }
+
+    /** Runs until the fault has ended. Returns the backoff that it justifies. */
+    private long inject(final Fault fault, final List<SimulatedNode> hit, final long durationNs) {
         return switch (fault) {
             case NODE_PAUSE -> pause(hit.stream().map(SimulatedNode::process).toList(), durationNs);
             case CLIENT_PAUSE -> pause(List.of(client.process()), durationNs);
