@@ -22,10 +22,14 @@ permissions:
 jobs:
   gate:
     if: (github.event_name == 'push' && github.ref_type == 'branch') || github.event_name == 'pull_request' || inputs.extent == 'gate'
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [quick, timed, loops, allocation, tests, races, compatibility, spring, packaging, lint]
     uses: ./.github/workflows/script.yml
     with:
-      name: gate
-      command: .ci/run
+      name: ${{ matrix.stage }}
+      command: .ci/run ${{ matrix.stage }}
 
   release:
     if: github.event_name == 'push' && github.ref_type == 'tag'

@@ -43,6 +43,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** Two instances on real nodes. The tests go on with what the one before has left of them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 @Tag("full")
 class CacheOnNodesTest {
     private static Nodes nodes;

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -22,6 +23,7 @@ class CiTest {
 
     private static final String WORKFLOW = ".github/workflows/ci.yml";
     private static final Pattern TAG = Pattern.compile("@Tag\\(\"([\\w-]+)\"\\)");
+    private static final List<String> BESIDE_FULL = List.of("slow", "timed");
     private static final Pattern SUITE_CLASS = Pattern.compile("(?<![\\w*])[A-Z][a-z]\\w+(?:Test|IT)\\b");
 
     @Test
@@ -48,9 +50,7 @@ class CiTest {
         final List<String> nowhere = new ArrayList<>();
 
         for (final Path source : Project.filesEndingIn(".java")) {
-            TAG.matcher(Files.readString(source))
-                    .results()
-                    .map(tag -> tag.group(1))
+            tagsIn(Files.readString(source)).stream()
                     // It only takes a test out of the gate. The test's other tag names the stage.
                     .filter(tag -> !tag.equals("full"))
                     .filter(tag -> !Pattern.compile("(-Dgroups=|run_tagged )" + tag + "\\s")
@@ -61,6 +61,50 @@ class CiTest {
         }
 
         assertEquals(List.of(), nowhere);
+    }
+
+    /** Maven's own selection knows only the other tag, so the test would run in every quick build. */
+    @Test
+    void shouldAlsoBeSlowOrTimedWhenATestIsTaggedFull() throws IOException {
+        final List<String> alone = new ArrayList<>();
+        for (final Path source : Project.filesEndingIn(".java")) {
+            if (hasTagFullAlone(Files.readString(source))) {
+                alone.add(classOf(source));
+            }
+        }
+
+        assertEquals(List.of(), alone);
+    }
+
+    @Test
+    void shouldFindTheTagFullAloneWhenOnlyAnotherMethodIsSlow() {
+        final String full = "@Tag(\"full\")\n";
+        final String slow = "@Tag(\"slow\")\n";
+        final String type = "class A {\n\n";
+        final String method = "    void a() {}\n\n";
+
+        assertTrue(hasTagFullAlone(type + "    " + slow + method + "    " + full + method));
+        assertTrue(hasTagFullAlone(full + type + "    " + slow + method));
+        assertTrue(hasTagFullAlone(full + "class A {\n    " + slow + method));
+        assertFalse(hasTagFullAlone(type + "    " + slow + "    " + full + method));
+        assertFalse(hasTagFullAlone(slow + type + "    " + full + method));
+    }
+
+    /** The format leaves no empty line between the annotations of one method, and indents all but those of the class. */
+    private static boolean hasTagFullAlone(final String source) {
+        final List<String> ofClass = tagsIn(source.replaceAll("(?m)^ .*$", ""));
+        if (!Collections.disjoint(ofClass, BESIDE_FULL)) {
+            return false;
+        }
+        return ofClass.contains("full")
+                || Pattern.compile("\n\n")
+                        .splitAsStream(source)
+                        .map(CiTest::tagsIn)
+                        .anyMatch(tags -> tags.contains("full") && Collections.disjoint(tags, BESIDE_FULL));
+    }
+
+    private static List<String> tagsIn(final String source) {
+        return TAG.matcher(source).results().map(tag -> tag.group(1)).toList();
     }
 
     /** Maven passes when a name matches nothing. */
@@ -79,8 +123,20 @@ class CiTest {
 
     @Test
     void shouldHaveAJobWhenThereIsAStageOrALongSuite() throws IOException {
-        assertEquals(wordsIn(".ci/run", "STAGES=\\((.*)\\)"), wordsIn(WORKFLOW, "stage: \\[([^]]*)]"));
+        assertEquals(wordsIn(".ci/run", "STAGES=\\((.*)\\)"), stagesOfJob("full"));
         assertEquals(wordsIn("testing/long-suite", "(?m)^    ([a-z-]+)\\)"), wordsIn(WORKFLOW, "suite: \\[([^]]*)]"));
+    }
+
+    @Test
+    void shouldHaveAJobInTheGateWhenAStageHasAPartThere() throws IOException {
+        final List<String> stages = new ArrayList<>(wordsIn(".ci/run", "STAGES=\\((.*)\\)"));
+        stages.removeAll(wordsIn(".ci/stages", "stage_(\\w+)\\(\\) \\{\\n    in_full \"[^\"]*\" \\|\\| return 0"));
+
+        assertEquals(stages, stagesOfJob("gate"));
+    }
+
+    private static List<String> stagesOfJob(final String job) throws IOException {
+        return wordsIn(WORKFLOW, "\\n  " + job + ":\\n(?:    .*\\n)*? +stage: \\[([^]]*)]");
     }
 
     private static List<String> wordsIn(final String file, final String pattern) throws IOException {
