@@ -12,8 +12,6 @@ public final class ReleaseNumber {
     /** The oldest release whose nodes and clients may be in one cluster with those of this code. Each of them tells its release. */
     private static final int OLDEST_PEER = 10;
 
-    private static final String OLDEST_VERSION = "0." + OLDEST_PEER + ".0";
-
     private ReleaseNumber() {}
 
     /**
@@ -31,7 +29,7 @@ public final class ReleaseNumber {
      * @param release what it reports
      */
     public static String upgradeAdvice(final int release) {
-        return "runs " + (release == UNKNOWN ? "a release before " + OLDEST_VERSION : "release " + release)
-                + ": upgrade it to " + OLDEST_VERSION + " first";
+        return "runs " + (release == UNKNOWN ? "a release before 0." + OLDEST_PEER + ".0" : "release " + release)
+                + ": upgrade it to 0." + OLDEST_PEER + ".0 first";
     }
 }
