@@ -2,7 +2,6 @@ package io.quorate.engine.internal;
 
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
-import io.quorate.engine.internal.scan.Scans;
 import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
@@ -36,7 +35,7 @@ public final class FakeMembers implements AutoCloseable {
     }
 
     public Topology topology() {
-        return Objects.requireNonNull(rig.engine().part(Scans.class).topology());
+        return Objects.requireNonNull(rig.engine().parts().scans().topology());
     }
 
     /** The same members, while the last of them is being added. */
