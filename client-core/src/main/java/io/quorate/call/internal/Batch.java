@@ -397,7 +397,7 @@ public abstract class Batch<T, R> extends CallFuture<R> {
                 && !isAdmitted
                 && nowNs - batchCalledNs > timeout.ns()
                 && turns.budget.hasServedNobodyFor(timeout.ns())
-                && calls.engine().mayLackQuorum(calls.quorumOf(kind));
+                && !calls.engine().mayHaveQuorum(calls.quorumOf(kind));
     }
 
     /** If no key has a quorum, none is held up by the others. The nodes may then only be overloaded, and more keys would keep them so. */
