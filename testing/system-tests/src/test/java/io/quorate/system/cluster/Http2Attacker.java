@@ -1,6 +1,5 @@
 package io.quorate.system.cluster;
 
-import io.quorate.internal.files.ReleaseNumber;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -78,7 +77,7 @@ final class Http2Attacker extends Attacker {
         header(block, ":authority", "localhost");
         header(block, "te", "trailers");
         header(block, "content-type", "application/grpc");
-        header(block, "quorate-release", Integer.toString(ReleaseNumber.CURRENT));
+        header(block, "quorate-ring-flags", "255");
         return block.toByteArray();
     }
 

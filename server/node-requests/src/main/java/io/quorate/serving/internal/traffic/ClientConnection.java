@@ -39,11 +39,6 @@ public final class ClientConnection {
         isClient = true;
     }
 
-    /** What the client has told, or 0. */
-    public int release() {
-        return release;
-    }
-
     public void logIn(final String name) {
         principal = name;
     }

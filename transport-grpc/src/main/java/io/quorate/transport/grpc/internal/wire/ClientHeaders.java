@@ -18,14 +18,9 @@ public final class ClientHeaders {
     private ClientHeaders() {}
 
     public static Metadata of(final Introduction client) {
-        final Metadata headers = ofRelease();
+        final Metadata headers = new Metadata();
         headers.put(NAME, client.name().getBytes(StandardCharsets.UTF_8));
         headers.put(INSTANCE, Long.toString(client.instance()));
-        return headers;
-    }
-
-    static Metadata ofRelease() {
-        final Metadata headers = new Metadata();
         headers.put(RELEASE, Integer.toString(ReleaseNumber.CURRENT));
         return headers;
     }
@@ -46,7 +41,7 @@ public final class ClientHeaders {
         try {
             return Long.parseLong(String.valueOf(headers.get(header)));
         } catch (final NumberFormatException e) {
-            // A malformed number counts as none.
+            // It is only shown to operators, and so no reason to refuse a call.
             return 0;
         }
     }

@@ -12,8 +12,8 @@ public final class StreamMethod {
     public static final Metadata.Key<String> MAX_FRAME_BYTES =
             Metadata.Key.of("quorate-max-frame-bytes", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** Request header: the parts of an encoded ring state that the client reads, as bits. A node of 0.10.0 refuses a stream without it. */
-    private static final Metadata.Key<String> RING_FLAGS =
+    /** Request header: the parts of an encoded ring state that the client reads, as bits. A node refuses a stream without it. */
+    public static final Metadata.Key<String> RING_FLAGS =
             Metadata.Key.of("quorate-ring-flags", Metadata.ASCII_STRING_MARSHALLER);
 
     /** Response header: how many requests the node accepts at a time; it refuses more. */
@@ -32,10 +32,11 @@ public final class StreamMethod {
 
     private StreamMethod() {}
 
-    /** The headers with which a client opens a stream. They repeat its release, since a proxy may carry the stream on another connection. */
+    /** The headers with which a client opens a stream. */
     public static Metadata headersOfClient() {
-        final Metadata headers = ClientHeaders.ofRelease();
+        final Metadata headers = new Metadata();
         headers.put(RING_FLAGS, Integer.toString(ALL_RING_FLAGS));
+
         return headers;
     }
 }

@@ -39,18 +39,10 @@ public final class ConnectionTraffic extends ServerTransportFilter {
         }
     }
 
-    /** The release of a call's client, or 0. One of 0.10.0 tells it only in the first call of its connection. */
-    static int releaseOf(final ServerCall<?, ?> call, final Metadata headers) {
-        return Math.max(ClientHeaders.releaseIn(headers), of(call).release());
-    }
-
-    private static ClientConnection of(final ServerCall<?, ?> call) {
-        return Objects.requireNonNull(call.getAttributes().get(TRAFFIC), "the server was built without this filter");
-    }
-
     /** The counts of a call's connection, which learn from the call who its client is. */
     static ClientConnection of(final ServerCall<?, ?> call, final Metadata headers, final NodeHandler node) {
-        final ClientConnection traffic = of(call);
+        final ClientConnection traffic =
+                Objects.requireNonNull(call.getAttributes().get(TRAFFIC), "the server was built without this filter");
         final Introduction client = ClientHeaders.clientIn(headers);
         if (client != null) {
             traffic.introduce(client, ClientHeaders.releaseIn(headers));

@@ -5,7 +5,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.NodeFrame;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageNode;
@@ -87,11 +86,11 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
             final GrpcNodeServerOptions options,
             final ClientLimits clients) {
         final ServerCallHandler<InputStream, InputStream> handler = (call, headers) -> {
-            final int release = ConnectionTraffic.releaseOf(call, headers);
-            if (ReleaseNumber.isTooOld(release)) {
+            if (!headers.containsKey(StreamMethod.RING_FLAGS)) {
+                // Such a client could not read this node's ring.
                 call.close(
                         Status.FAILED_PRECONDITION.withDescription(
-                                "the client " + ReleaseNumber.upgradeAdvice(release)),
+                                "upgrade the client: its stream has no header " + StreamMethod.RING_FLAGS.name()),
                         new Metadata());
                 return new ServerCall.Listener<>() {};
             }

@@ -10,9 +10,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
-import io.quorate.proto.kvstore.KVStoreGrpc;
-import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.server.grpc.TestNode;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.contract.NodeBehaviour;
@@ -25,9 +22,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.Wire;
-import io.quorate.transport.grpc.internal.wire.ClientHeaders;
 import io.quorate.transport.grpc.internal.wire.StreamMethod;
-import io.quorate.transport.internal.Introduction;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
 import io.quorate.transport.internal.frame.RequestFrameWriter;
@@ -52,9 +47,6 @@ import org.junit.jupiter.api.Test;
 /** The node's end of a stream, against a client that sends what a test likes, and against the real one. */
 class NodeStreamTest {
 
-    private static final Metadata.Key<String> RELEASE =
-            Metadata.Key.of("quorate-release", Metadata.ASCII_STRING_MARSHALLER);
-
     @Test
     void shouldAnswerAllRequestsOfAFrameInOneFrame() {
         try (TestNode node = new TestNode();
@@ -72,48 +64,37 @@ class NodeStreamTest {
     }
 
     @Test
-    void shouldAdviseAnUpgradeWhenAClientTellsNoRelease() {
+    void shouldAdviseAnUpgradeWhenAClientDoesNotSayWhichRingsItReads() {
         try (TestNode node = new TestNode();
                 RawClient client = new RawClient(
                         NettyChannelBuilder.forTarget("dns:///" + node.address())
                                 .usePlaintext()
                                 .build(),
                         true,
-                        headersWithoutRelease())) {
+                        new Metadata())) {
             final Status status = client.awaitEnd();
 
             assertEquals(Status.Code.FAILED_PRECONDITION, status.getCode());
-            assertEquals(
-                    "the client runs a release before 0.10.0: upgrade it to 0.10.0 first", status.getDescription());
+            assertTrue(String.valueOf(status.getDescription()).startsWith("upgrade the client"), status::toString);
         }
     }
 
+    /** A client of 0.10.0 tells its release only in an earlier call, which a proxy may carry on another connection. */
     @Test
-    void shouldServeAStreamWhenOnlyTheFirstCallOfItsConnectionHasToldTheRelease() throws Exception {
-        try (TestNode node = new TestNode()) {
-            final ManagedChannel channel = NettyChannelBuilder.forTarget("dns:///" + node.address())
-                    .usePlaintext()
-                    .build();
-            final Metadata introduction = ClientHeaders.of(Introduction.NONE);
-            introduction.put(RELEASE, "10");
-            assertTrue(KVStoreGrpc.newBlockingStub(channel)
-                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(introduction))
-                    .withDeadlineAfter(Wire.PATIENCE_NS, TimeUnit.NANOSECONDS)
-                    .getRingState(RingStateRequest.getDefaultInstance())
-                    .hasRing());
-            try (RawClient client = new RawClient(channel, true, headersWithoutRelease())) {
-                client.call.halfClose();
+    void shouldServeAStreamWhenItsConnectionHasToldNoRelease() {
+        final Metadata headers = new Metadata();
+        headers.put(StreamMethod.RING_FLAGS, "255");
+        try (TestNode node = new TestNode();
+                RawClient client = new RawClient(
+                        NettyChannelBuilder.forTarget("dns:///" + node.address())
+                                .usePlaintext()
+                                .build(),
+                        true,
+                        headers)) {
+            client.call.halfClose();
 
-                assertEquals(Status.Code.OK, client.awaitEnd().getCode());
-            }
+            assertEquals(Status.Code.OK, client.awaitEnd().getCode());
         }
-    }
-
-    /** As 0.9.0 and 0.10.0 open a stream. */
-    private static Metadata headersWithoutRelease() {
-        final Metadata headers = StreamMethod.headersOfClient();
-        headers.discardAll(RELEASE);
-        return headers;
     }
 
     @Test
