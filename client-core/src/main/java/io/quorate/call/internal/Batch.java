@@ -303,10 +303,13 @@ public abstract class Batch<T, R> extends CallFuture<R> {
     private void setAlarm() {
         final boolean awaitsOthers = caller == null && window.isEmpty() && !awaitsTurn;
         final long hungNs = Math.max(SHORTEST_CHECK_NS, Math.min(LONGEST_CHECK_NS, timeout.ns() / HUNG_SHARE));
+        final long nowNs = calls.env().nowNs();
+        // Keys that still wait must fail at the deadline of the whole batch.
+        final long leftNs = timeout.isPerKey() || deadlineNs - nowNs <= 0 ? Long.MAX_VALUE : deadlineNs - nowNs;
         alarm = Alarm.SET;
         final AtomicReference<@Nullable Batch<T, R>> target = alarmTarget;
         if (!batches.trySchedule(
-                calls.env().nowNs() + (awaitsOthers ? SHORTEST_CHECK_NS : hungNs), () -> ring(target.get()))) {
+                nowNs + Math.min(leftNs, awaitsOthers ? SHORTEST_CHECK_NS : hungNs), () -> ring(target.get()))) {
             // The client has just closed, and now refuses the keys.
             pump();
         }

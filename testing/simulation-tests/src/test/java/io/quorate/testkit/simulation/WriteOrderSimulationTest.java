@@ -2,6 +2,7 @@ package io.quorate.testkit.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -33,6 +34,12 @@ final class WriteOrderSimulationTest {
         System.out.println(SEEDS + " seeds from -Dquorate.firstSeed=" + FIRST);
 
         assertEquals(Optional.empty(), failure);
+    }
+
+    /** With this seed, a batch still waits for its turn at its deadline. */
+    @Test
+    void shouldFailItsKeysOnTimeWhenABatchWaitsUntilItsDeadline() {
+        assertEquals(List.of(), run(685).violations());
     }
 
     /** Every other seed has batches. All have calls that overlap within a client. */
