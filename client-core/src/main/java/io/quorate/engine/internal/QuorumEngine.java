@@ -201,7 +201,6 @@ public final class QuorumEngine implements Engine {
                 env, stamps, attemptTimeoutNs, metrics, listener, topology, feeds.copies(), overload, slow);
         final OperationSetup setup =
                 new OperationSetup(config, replication, protocol, env, admission, stamps, accounting);
-        final NewVersions newVersions = new NewVersions(replication, topology, setup, env);
         this.repairer = new ReadRepairer(
                 repairQueue,
                 attemptTimeoutNs,
@@ -258,10 +257,14 @@ public final class QuorumEngine implements Engine {
         this.heartbeat = new Heartbeat(
                 shards, rings, repairer, reads, atomic, batches, feeds, scans, watches, overload, listener, env);
         this.watchdog = new Watchdog(shards.stuck(), atomic, heartbeat, gate, stuckThreads, env);
-        this.parts = new EngineParts(
-                atomic, start, newVersions, feeds, scans, copyReads, watches, rings, overload.pressure());
+        this.parts = newParts(setup, copyReads);
 
         makeSlots(setup, retryBudget, reads, accounting);
+    }
+
+    private EngineParts newParts(final OperationSetup setup, final CopyReads copyReads) {
+        final NewVersions versions = new NewVersions(replication, topology, setup, env);
+        return new EngineParts(atomic, start, versions, feeds, scans, copyReads, watches, rings, overload.pressure());
     }
 
     private SlowCalls newSlowCalls(final EngineConfig.Reports reports) {
