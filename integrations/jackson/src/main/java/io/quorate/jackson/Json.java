@@ -163,7 +163,7 @@ final class Json {
         return tree instanceof String || tree instanceof Literal;
     }
 
-    /** How often each leaf occurs. An object is a leaf too, so that one without properties counts. */
+    /** How often each leaf occurs. Objects and lists are leaves too, so that empty ones count. */
     static Map<Leaf, Integer> leavesOf(final Object tree) {
         final Map<Leaf, Integer> leaves = new HashMap<>();
         count(tree, null, leaves);
@@ -175,6 +175,7 @@ final class Json {
             leaves.merge(new Leaf(parent, Fields.class), 1, Integer::sum);
             fields.forEach((name, value) -> count(value, new Leaf(parent, name), leaves));
         } else if (tree instanceof List<?> list) {
+            leaves.merge(new Leaf(parent, List.class), 1, Integer::sum);
             list.forEach(element -> count(element, parent, leaves));
         } else if (!NULL.equals(tree)) {
             leaves.merge(new Leaf(parent, valueOf(tree)), 1, Integer::sum);

@@ -285,6 +285,7 @@ class UnusualUpdatesTest {
                         office -> office.queue.get(0).secret = new Secret("5500"),
                 "{'numbered':[{'@id':1,'name':'a'},{'@id':2,'name':'b'}],'lead':2}",
                         office -> office.numbered.remove(0),
+                "{'numbered':[{'@id':1,'name':'a','aliases':[]}]}", office -> office.n = 1,
                 "{'numbered':[],'lead':{'@id':1,'name':'a'}}", office -> office.numbered.add(new Tag()));
 
         updates.forEach((stored, change) ->
