@@ -7,6 +7,7 @@ import io.quorate.AtomicKeys;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.RateLimiter;
+import io.quorate.error.ValidationException;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeServers;
 import io.quorate.system.NodeTransport;
@@ -103,7 +104,7 @@ class RivalsIT {
             rivals.add(threads.submit(() -> {
                 for (; !isDone.get(); count.incrementAndGet()) {
                     keys.increment("counter", 1);
-                    keys.update("lease", value -> value);
+                    queueForLease(keys);
                 }
             }));
         }
@@ -144,6 +145,15 @@ class RivalsIT {
         }
 
         assertEquals(LimiterRival.LIMIT, allowed);
+    }
+
+    /** An update of a held lease is refused, but only once it has had its turn. */
+    private static void queueForLease(final AtomicKeys keys) {
+        try {
+            keys.update("lease", value -> value);
+        } catch (final ValidationException e) {
+            assertTrue(e.getMessage().contains("is a lease"), e::toString);
+        }
     }
 
     private AtomicKeys connect(final QuorateClientBuilder builder) {
