@@ -30,7 +30,8 @@ final class LargeValuesIT {
             final String load = "run --replication-factor=1 --read-quorum=1 --write-quorum=1 --timeout=10s --keys=300"
                     + " --value-size=1000000 --mix=get=95,put=5 --closed=1024 --clients=16 --warmup=0s --duration=8s"
                     + " --check=off --progress=off --out=run " + target;
-            try (Program run = Program.start(temp, Map.of("_JAVA_OPTIONS", "-Xmx2g"), load.split(" ", -1))) {
+            // The load demands heap for a target that stalls, and uses far less.
+            try (Program run = Program.start(temp, Map.of("_JAVA_OPTIONS", "-Xmx7g"), load.split(" ", -1))) {
                 final Cli.Result result = run.end(300);
                 assertTrue(result.out().contains("result: "), result::toString);
             }
