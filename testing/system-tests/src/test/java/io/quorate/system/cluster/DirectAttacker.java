@@ -2,6 +2,9 @@ package io.quorate.system.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.internal.files.ReleaseNumber;
+import io.quorate.transport.internal.Introduction;
+import io.quorate.transport.internal.packet.Hello;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,12 +50,7 @@ final class DirectAttacker extends Attacker {
 
     /** Needs nothing, takes frames of any size, and has no token. */
     private static byte[] hello() {
-        final byte[] body = buffer(3 * Integer.BYTES)
-                .putInt(0)
-                .putInt(Integer.MAX_VALUE)
-                .putInt(0)
-                .array();
-        return packet(HELLO, body.length, body);
+        return new Hello(0, Integer.MAX_VALUE, "", ReleaseNumber.CURRENT, Introduction.NONE).packet();
     }
 
     void send(final int type, final byte[] body) throws IOException {
