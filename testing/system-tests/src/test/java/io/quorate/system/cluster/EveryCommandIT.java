@@ -92,7 +92,7 @@ final class EveryCommandIT {
             new Row("cluster reset-clock", "--yes", ALL, "nothing was changed"),
             new Row("cluster status", "{ring}", ALL, "up, epoch"),
             new Row("cluster repair", "{ring}", ALL, "had missed"),
-            new Row("cluster add", "{ring} {3}", ALL, "4 members"),
+            new Row("cluster add", "{ring} --zone=zone-{number} {3}", ALL, "4 members"),
             new Row("cluster remove", "{ring} {2}", ALL, "3 members"),
             new Row("cluster replace", "{ring} {3} {2}", ALL, "3 members"),
             new Row("cluster reweight", "{ring} {0} {number}", ALL, "3 members"),
@@ -105,7 +105,7 @@ final class EveryCommandIT {
             new Row("redis configure", "", ALL, "history"),
             new Row("redis sweep", "", ALL, "freed"),
             new Row("redis rebuild", "", ALL, "every server has its vote"),
-            new Row("redis add", "--forward={3}={spare} {3}", ALL, "has the members"),
+            new Row("redis add", "--forward={3}={spare} --zone=zone-{number} {3}", ALL, "has the members"),
             new Row("redis rezone", "zone-{number} {0} {1}", ALL, "has the members"),
             new Row("redis remove", "{3}", ALL, "has the members"));
 
