@@ -26,13 +26,15 @@ import org.slf4j.LoggerFactory;
  * <p>A conditional prepare begins as a read. If the state meets its condition, it starts over as a prepare. If that meets a higher
  * promise, it starts over as a read, because the client takes every other reply for one.
  *
- * <p><b>Threads.</b> Each step runs on the thread that has answered the one before.
+ * <p><b>Threads.</b> Each step runs on the thread that has answered the one before. But the step after a store goes to the request's event loop,
+ * since an engine has only one thread that writes. A request in a turn stays there, in the engine's order, which a shared sync relies on.
  */
-final class AtomicExchange implements ReplySink {
+final class AtomicExchange implements ReplySink, Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AtomicExchange.class);
     private static final byte[] NO_VALUE = {};
     private static final int MAX_INSPECTED_BYTES = 4 << 10;
+    private static final int MAX_KEPT_BYTES = 2 * MAX_INSPECTED_BYTES;
 
     /** The buffers for one record at a time. */
     record Step(NodeRequest request, NodeReply reply) {}
@@ -245,6 +247,17 @@ final class AtomicExchange implements ReplySink {
 
     @Override
     public void onReply(final NodeReply reply) {
+        // Nothing would bound the large values that stores have replaced, while they wait for their loops.
+        final boolean mayWait = writing != null && turn == null && reply.valueLength() <= MAX_KEPT_BYTES;
+        if (!mayWait || !answer.tryHandOver(this)) {
+            run();
+        }
+    }
+
+    /** Takes the engine's answer, and goes on. */
+    @Override
+    public void run() {
+        final NodeReply reply = stepReply;
         try {
             if (expiry != null && beginsExpiry(expiry, reply)) {
                 return;
@@ -328,8 +341,9 @@ final class AtomicExchange implements ReplySink {
     }
 
     private void onFault(final Throwable fault) {
-        LOG.error("the storage engine failed on a request of kind {}", kind, fault);
+        // First, since the rest needs memory, and every purge waits for the end of a write.
         endWrite(true);
+        LOG.error("the storage engine failed on a request of kind {}", kind, fault);
         fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the storage engine failed: " + fault);
     }
 
@@ -347,7 +361,7 @@ final class AtomicExchange implements ReplySink {
         if (kind == ReplicaRequest.ACCEPT) {
             replacedBaseTimestamp = hasReplacedABase(reply) ? reply.previousTimestamp() : 0;
             // The replaced value may be large, and the next step may wait for the disk.
-            reply.trim(2 * MAX_INSPECTED_BYTES);
+            reply.trim(MAX_KEPT_BYTES);
             // Only its version matters, so a value need not be told from a tombstone.
             answer.setPrevious(ReplicaReply.TOMBSTONE, reply.timestamp(), reply.writerId());
         } else if (reply.result() == ReplicaReply.ABSENT) {

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.internal.AnswerListener;
+import io.quorate.node.internal.StepRunner;
 import io.quorate.node.internal.memory.Lookup;
 import io.quorate.node.internal.store.InFlight;
 import io.quorate.transport.RefusalSink;
@@ -304,6 +305,11 @@ public final class NodeReply extends ReplyFields implements RefusalSink {
     void completeWithPromise(final long promiseTimestamp, final long promiseWriterId) {
         setOnlyPromise(promiseTimestamp, promiseWriterId);
         complete();
+    }
+
+    /** See {@link StepRunner#tryHandOver}. */
+    boolean tryHandOver(final Runnable step) {
+        return sink instanceof final StepRunner loop && loop.tryHandOver(step);
     }
 
     void excludeFromTiming(final long heldNs) {

@@ -5,6 +5,7 @@ import io.quorate.node.NodeFrame;
 import io.quorate.node.NodeReply;
 import io.quorate.node.ReplySink;
 import io.quorate.node.internal.ReplyBatch;
+import io.quorate.node.internal.StepRunner;
 import io.quorate.serving.internal.access.NodeHandler;
 import io.quorate.serving.internal.limits.ClientLimits;
 import io.quorate.serving.internal.limits.ClientLoad;
@@ -12,6 +13,7 @@ import io.quorate.serving.internal.limits.LoadReservation;
 import io.quorate.serving.internal.limits.MessageBudget;
 import io.quorate.serving.internal.traffic.ClientConnection;
 import io.quorate.serving.internal.traffic.SeenRequest;
+import io.quorate.thread.internal.FaultLog;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.internal.frame.FrameFormat;
@@ -29,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The requests of one stream or direct connection: passes those of each frame to the node, and their answers to the
- * protocol. Answers from a storage engine's own thread are handed to the event loop.
+ * protocol. Answers from a storage engine's own thread are handed to the event loop, and so are the further steps of atomic requests.
  *
  * <p><b>Bounds.</b> Requests beyond the limits of the connection or of its client are refused as overloaded. No request
  * is handled while the client does not read its answers (backpressure), or while the connection waits for its next time slice.
@@ -81,6 +83,7 @@ public final class OpenRequests {
     private final RequestFrameReader reader = new RequestFrameReader();
     private final List<Answer> answers = new ArrayList<>();
     private final ConcurrentLinkedQueue<Answer> answeredElsewhere = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Runnable> steps = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean willDrainElsewhere = new AtomicBoolean();
     private final Runnable drain = this::drain;
     private final Runnable onSlice = this::onSlice;
@@ -248,16 +251,41 @@ public final class OpenRequests {
         }
     }
 
+    /** On any thread. An engine that syncs many stores at once answers them all at once: one task does for all. */
+    private void wakeSoon() {
+        if (!willDrainElsewhere.get() && !willDrainElsewhere.getAndSet(true)) {
+            ReplyBatch.wake(wakeLoop);
+        }
+    }
+
     /** On any thread. */
     private void wakeLoop() {
         try {
             loop.execute(drain);
         } catch (final RejectedExecutionException e) {
             LOG.debug("an answer came after the server had been stopped", e);
+            doWithoutLoop();
         } catch (final OutOfMemoryError e) {
             // The next answer tries again.
+            doWithoutLoop();
+        }
+    }
+
+    /** Steps cannot wait for a later wake-up as answers do, since purges and change feeds wait for them. */
+    private void doWithoutLoop() {
+        do {
+            runSteps();
             willDrainElsewhere.set(false);
-            throw e;
+        } while (!steps.isEmpty() && !willDrainElsewhere.getAndSet(true));
+    }
+
+    private void runSteps() {
+        for (Runnable step = steps.poll(); step != null; step = steps.poll()) {
+            try {
+                step.run();
+            } catch (final Throwable e) {
+                FaultLog.error(LOG, "a step of an atomic request has failed", e);
+            }
         }
     }
 
@@ -270,11 +298,25 @@ public final class OpenRequests {
         isDrainPlanned = false;
         // Clear the flag before polling, so that an answer that arrives now schedules another drain.
         willDrainElsewhere.set(false);
+        if (!steps.isEmpty()) {
+            runStepsAsFrame();
+        }
         for (Answer answer = answeredElsewhere.poll(); answer != null; answer = answeredElsewhere.poll()) {
             take(answer);
         }
         load.release();
         protocol.drain();
+    }
+
+    private void runStepsAsFrame() {
+        nodeFrame.begin();
+        isHandling = true;
+        try {
+            runSteps();
+        } finally {
+            isHandling = false;
+            nodeFrame.end();
+        }
     }
 
     /** Gives an answer to the protocol, and frees it for reuse. */
@@ -338,7 +380,7 @@ public final class OpenRequests {
     }
 
     /** One request in flight, and its answer. */
-    private final class Answer implements ReplySink {
+    private final class Answer implements ReplySink, StepRunner {
 
         private final int index;
         private final NodeReply own = new NodeReply();
@@ -435,6 +477,20 @@ public final class OpenRequests {
             hand();
         }
 
+        @Override
+        public boolean tryHandOver(final Runnable step) {
+            if (loop.inEventLoop()) {
+                return false;
+            }
+            try {
+                steps.add(step);
+            } catch (final OutOfMemoryError e) {
+                return false;
+            }
+            wakeSoon();
+            return true;
+        }
+
         private void hand() {
             if (loop.inEventLoop()) {
                 take(this);
@@ -445,10 +501,7 @@ public final class OpenRequests {
                 return;
             }
             answeredElsewhere.add(this);
-            // An engine that syncs many stores at once answers them all at once: one task does for all.
-            if (!willDrainElsewhere.get() && !willDrainElsewhere.getAndSet(true)) {
-                ReplyBatch.wake(wakeLoop);
-            }
+            wakeSoon();
         }
     }
 }
