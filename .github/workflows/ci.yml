@@ -56,7 +56,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [seeds, atomic-seeds, purge-seeds, lent-seeds, write-seeds, batch-seeds, near-seeds, scan-seeds, set-seeds, catch-up-seeds, window-seeds, orders, consistency, atomic, atomic-redis, redis, crashes, operator, redis-operator,
+        suite: [seeds, atomic-seeds, purge-seeds, lent-seeds, write-seeds, batch-seeds, near-seeds, scan-seeds, set-seeds, catch-up-seeds, window-seeds, orders, consistency, atomic, atomic-redis, redis, crashes, atomic-crashes, operator, redis-operator,
                 soak, scale, growth, catch-up, export, turnover, fuzzing, races, callers, cassandra, mutation]
     uses: ./.github/workflows/script.yml
     with:

@@ -15,11 +15,7 @@ import io.quorate.testkit.internal.SeededRandom;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -43,18 +39,12 @@ class CrashIT {
     private static final int CALLERS = 6;
     private static final int FEWEST_SUCCESSES = 20;
     private static final int MOST_SUCCESSES = 300;
-    private static final long LONGEST_START_MS = 800;
-    private static final double IN_RECOVERY = 0.3;
-    private static final String JVM_OPTIONS = "JDK_JAVA_OPTIONS";
     private static final Duration PATIENT = Duration.ofSeconds(60);
 
     private final History history = new History();
     private final SeededRandom random = new SeededRandom(SEED).split("crashes");
-    private final List<Long> startsMs = new ArrayList<>();
+
     private double allAtOnce = 0.2;
-    private int killedTogether;
-    private int killedAlone;
-    private int killedInRecovery;
 
     @TempDir
     private Path temp;
@@ -80,12 +70,7 @@ class CrashIT {
 
     private int violations(final @Nullable PowerLoss power, final String sync, final int cycles) throws Exception {
         OWN_LOG.setLevel(Level.OFF);
-        final Map<String, String> environment = new HashMap<>(power == null ? Map.of() : power.environment());
-        environment.putAll(OptimizedNodes.ENVIRONMENT);
-        environment.put(JVM_OPTIONS, "-XX:+UseSerialGC");
-        final String data = temp.resolve("data-").toString() + NodeProcesses.NUMBER;
-        try (NodeProcesses nodes = NodeProcesses.start(
-                        temp, environment, "--linearizable-puts", "--data", data, "--sync", sync, "--allow-data-loss");
+        try (Crashes nodes = new Crashes(temp, power, sync, random, allAtOnce);
                 QuorateClient client = NodeProcesses.client(nodes.target())
                         .consistency(Consistency.LINEARIZABLE)
                         .connect()) {
@@ -96,14 +81,14 @@ class CrashIT {
             try (Callers working = new Callers(callers)) {
                 for (int cycle = 0; cycle < cycles && working.end().getCount() > 0; cycle++) {
                     awaitSuccesses(callers, random.between(FEWEST_SUCCESSES, MOST_SUCCESSES));
-                    crash(nodes, power);
+                    nodes.crash();
                 }
             }
             readAll(callers.get(0));
             assertTrue(
                     history.operations().size() > 50 * cycles,
                     () -> "too few operations: " + history.operations().size());
-            return judge(power);
+            return judge(nodes);
         } finally {
             OWN_LOG.setLevel(null);
         }
@@ -122,47 +107,6 @@ class CrashIT {
         return callers.stream().mapToLong(RecordingClient::successes).sum();
     }
 
-    /** Kills one node or all of them, perhaps again while they start, and waits until all serve. */
-    private void crash(final NodeProcesses nodes, final @Nullable PowerLoss power) throws Exception {
-        final boolean all = random.chance(allAtOnce);
-        final List<Integer> victims = all ? List.of(0, 1, 2) : List.of(random.below(NodeProcesses.COUNT));
-        killedTogether += all ? 1 : 0;
-        killedAlone += all ? 0 : 1;
-        kill(nodes, victims, power);
-        while (random.chance(IN_RECOVERY)) {
-            for (final int node : victims) {
-                nodes.launch(node);
-            }
-            TimeUnit.MILLISECONDS.sleep(random.between(0, LONGEST_START_MS));
-            killedInRecovery++;
-            kill(nodes, victims, power);
-        }
-        final long fromNs = System.nanoTime();
-        for (final int node : victims) {
-            nodes.launch(node);
-        }
-        for (final int node : victims) {
-            nodes.node(node).awaitOut("listening on ");
-        }
-        startsMs.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
-    }
-
-    /** With one command, so that it comes for all at once. */
-    private void kill(final NodeProcesses nodes, final List<Integer> victims, final @Nullable PowerLoss power)
-            throws Exception {
-        final List<String> command = new ArrayList<>(List.of("kill", "-KILL"));
-        victims.forEach(node -> command.add(Long.toString(nodes.node(node).pid())));
-        assertEquals(0, new ProcessBuilder(command).inheritIO().start().waitFor());
-        for (final int node : victims) {
-            nodes.kill(node);
-        }
-        if (power != null) {
-            for (final int node : victims) {
-                power.strike(temp.resolve("data-" + node), random);
-            }
-        }
-    }
-
     /** Also keys that nobody has read since they were written. */
     private void readAll(final RecordingClient caller) throws InterruptedException {
         for (final String key : history.byKey().keySet()) {
@@ -172,23 +116,11 @@ class CrashIT {
         }
     }
 
-    private int judge(final @Nullable PowerLoss power) {
+    private int judge(final Crashes nodes) {
         final LinearizabilityCheck check = history.check();
-        Collections.sort(startsMs);
-        System.out.println(String.format(
-                Locale.ROOT,
-                "seed %d: all killed %d times, one %d times, in recovery %d times; %d keys, %d operations, %d violations; until all serve"
-                        + " again: p50 %d ms, max %d ms%s",
-                SEED,
-                killedTogether,
-                killedAlone,
-                killedInRecovery,
-                check.keys(),
-                history.operations().size(),
-                check.violations().size(),
-                startsMs.get((startsMs.size() - 1) / 2),
-                startsMs.get(startsMs.size() - 1),
-                power == null ? "" : "; not synced at a power loss: " + power.lostBytes() + " bytes"));
+        System.out.println("seed " + SEED + ": " + nodes.summary() + "; " + check.keys() + " keys, "
+                + history.operations().size() + " operations, "
+                + check.violations().size() + " violations");
         return check.violations().size();
     }
 }
