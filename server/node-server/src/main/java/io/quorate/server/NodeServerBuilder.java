@@ -192,7 +192,7 @@ public final class NodeServerBuilder {
     }
 
     /**
-     * Bounds all caches and write buffers of {@link #data}, except for 5 MiB of the record cache. Default: 256 MiB. If you set
+     * Bounds all caches and write buffers of {@link #data}, except for 7 MiB of heap. Default: 256 MiB. If you set
      * only {@link #recordCacheBytes}, that comes on top.
      *
      * @param value bytes, at least 8 MiB

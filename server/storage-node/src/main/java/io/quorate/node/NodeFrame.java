@@ -94,10 +94,7 @@ public final class NodeFrame {
      * @param request its key lies in the buffer of {@link #announceFrom}
      */
     public void announce(final ReplicaRequest request) {
-        if (!answersAtOnce() && ReplicaRequest.mayWrite(request)) {
-            // Another thread looks it up, perhaps on another processor.
-            return;
-        }
+
         if (ReplicaRequest.isAtomic(request.kind())) {
             keys.addAtomic(request.keyOffset(), request.keyLength());
         } else {

@@ -3,18 +3,23 @@ package io.quorate.rocksdb.internal;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
+import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.SyncMode;
 import io.quorate.node.internal.memory.KeyBatch;
 import io.quorate.node.internal.memory.Prefetcher;
+import io.quorate.node.internal.ring.Range;
+import io.quorate.node.internal.store.CleanupReader;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.StoreCondition;
 import io.quorate.rocksdb.internal.backup.BackupRequests;
 import io.quorate.rocksdb.internal.backup.StoreBackup;
+import io.quorate.rocksdb.internal.commit.BatchDecider;
 import io.quorate.rocksdb.internal.commit.Committer;
 import io.quorate.rocksdb.internal.commit.LogPadding;
+import io.quorate.rocksdb.internal.commit.StoreQueue;
 import io.quorate.rocksdb.internal.commit.TreeBuilder;
 import io.quorate.rocksdb.internal.database.Damages;
 import io.quorate.rocksdb.internal.database.Database;
@@ -24,17 +29,23 @@ import io.quorate.rocksdb.internal.folder.DiskWatch;
 import io.quorate.rocksdb.internal.folder.FileWatch;
 import io.quorate.rocksdb.internal.folder.FolderWatch;
 import io.quorate.rocksdb.internal.folder.StoreFolder;
+import io.quorate.rocksdb.internal.read.CachedTwins;
 import io.quorate.rocksdb.internal.read.LookupPool;
+import io.quorate.rocksdb.internal.read.NameFilter;
 import io.quorate.rocksdb.internal.read.RangeScan;
+import io.quorate.rocksdb.internal.read.RangesPass;
 import io.quorate.rocksdb.internal.read.Reads;
 import io.quorate.rocksdb.internal.read.RecordCache;
 import io.quorate.rocksdb.internal.space.CompactionGuard;
 import io.quorate.rocksdb.internal.space.Compactor;
 import io.quorate.rocksdb.internal.space.DiskSpace;
 import io.quorate.time.Env;
+import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -42,6 +53,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -50,7 +62,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps keys in a RocksDB. {@link Reads} answers reads, and {@link Committer} does all stores.
  */
-final class RocksEngine implements StorageEngine, Prefetcher {
+final class RocksEngine implements StorageEngine, Prefetcher, CleanupReader {
     private static final Logger LOG = LoggerFactory.getLogger(RocksEngine.class);
 
     private static final long CLOSE_TIMEOUT_MS = 30_000;
@@ -59,13 +71,23 @@ final class RocksEngine implements StorageEngine, Prefetcher {
     private static final long FILES_MS = 2_000;
     private static final int KEEPERS = 3;
 
+    /** For a million names. Like the smallest record cache, it comes on top of the limit. */
+    private static final long LEAST_FILTER_BYTES = 2 << 20;
+
+    /** With this fraction of the cache's heap, the filter knows about ten times as many names as the cache has records. */
+    private static final int FILTER_SHARE = 16;
+
     private final StoreFolder folder;
     private final Database database;
     private final KeyHash ringHash;
+    private final StoreQueue queue;
+    private final BatchDecider decider;
     private final Committer committer;
     private final Thread committing;
     private final Users users;
     private final Reads reads;
+    private final Reads readAhead;
+    private final NameFilter names;
     private final RecordCache cache;
     private final Damages damages;
     private final FolderWatch watch;
@@ -101,37 +123,35 @@ final class RocksEngine implements StorageEngine, Prefetcher {
         this.damages = new Damages(database, folder.damageMark());
         this.watch = new FolderWatch(folder.path(), folder.database());
         folder.identity().guardBy(watch, stalls.facts);
-        this.cache = new RecordCache(options.recordCacheBytes());
+        final long sharedBytes = (options.recordCacheBytes() - DiskOptions.LEAST_RECORD_CACHE_BYTES) / FILTER_SHARE;
+        this.cache = new RecordCache(options.recordCacheBytes() - sharedBytes);
+        this.names = new NameFilter(LEAST_FILTER_BYTES + sharedBytes, damages::isDamaged);
+        final LookupPool lookups = new LookupPool(allocator);
         this.reads = new Reads(
-                database,
-                users,
-                cache,
-                new LookupPool(allocator),
-                damages,
-                stalls.reads,
-                env,
-                threads("quorate-disk-read"));
+                database, users, cache, names, lookups, damages, stalls.reads, env, threads("quorate-disk-read"));
+        this.readAhead = new Reads(
+                database, users, cache, names, lookups, damages, stalls.reads, env, threads("quorate-read-ahead"));
+        final long batchBytes = options.memoryBytes() / 8;
+        this.queue = new StoreQueue(readAhead, options.sync().equals(SyncMode.ALWAYS), batchBytes, allocator);
+        this.decider = new BatchDecider(database, space, damages, cache, names, summary, batchBytes, allocator);
         this.committer = new Committer(
                 database,
+                queue,
+                decider,
                 new LogPadding(folder.database(), watch, allocator),
                 options.sync(),
-                options.memoryBytes() / 8,
                 space,
-                summary,
-                damages,
                 watch,
                 stalls,
                 folder.damageMark(),
                 folder.identity(),
                 options.onFailure(),
-                reads,
-                cache,
-                allocator);
+                reads);
         this.committing = threads("quorate-commit").newThread(this::commit);
         // Several threads, so that neither a long backup nor a change of options delays the periodic sync.
         this.keeper = Executors.newScheduledThreadPool(KEEPERS, threads("quorate-store"));
-        this.compactor = new Compactor(database, space, guard, committer.dead(), this::mayCompact, env);
-        this.treeBuilder = new TreeBuilder(database, committer.tree().adder(ringHash), damages);
+        this.compactor = new Compactor(database, space, guard, decider.dead(), this::mayCompact, env);
+        this.treeBuilder = new TreeBuilder(database, decider.tree().adder(ringHash), names, damages);
         users.enter();
         threads("quorate-upkeep").newThread(() -> keepUp(env)).start();
         users.enter();
@@ -142,6 +162,7 @@ final class RocksEngine implements StorageEngine, Prefetcher {
         }
         stallTimer.scheduleWithFixedDelay(stalls::tick, DiskWatch.TICK_MS, DiskWatch.TICK_MS, TimeUnit.MILLISECONDS);
         stallTimer.scheduleWithFixedDelay(reads::lookAfterReaders, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
+        stallTimer.scheduleWithFixedDelay(readAhead::lookAfterReaders, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(this::lookAfterFolder, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(this::lookAfterFiles, FILES_MS, FILES_MS, TimeUnit.MILLISECONDS);
         keeper.scheduleWithFixedDelay(
@@ -200,22 +221,26 @@ final class RocksEngine implements StorageEngine, Prefetcher {
 
     @Override
     public void store(final ReplicaRequest request, final NodeReply reply) {
+        if (committer.isFailed()) {
+            Reads.refuseAsClosed(reply);
+            return;
+        }
         final int length = request.keyLength();
         final byte[] key = reply.keyScratch(length);
         request.bytes().get(request.keyOffset(), key, 0, length);
-        committer.submit(ringHash.hash(key, 0, length), key, request, reply);
+        queue.submit(ringHash.hash(key, 0, length), key, request, reply);
     }
 
     @Override
     public void beginFrame() {
-        committer.beginFrame();
+        queue.beginFrame();
         reads.beginFrame();
     }
 
     @Override
     public void endFrame() {
         reads.endFrame();
-        committer.endFrame();
+        queue.endFrame();
     }
 
     @Override
@@ -228,11 +253,32 @@ final class RocksEngine implements StorageEngine, Prefetcher {
         if (limitCount < 1) {
             throw new IllegalArgumentException("limitCount=" + limitCount + " must be 1 or more");
         }
+        return scanBy(() -> RangeScan.run(database, start, end, limitCount, wantValues, visitor));
+    }
+
+    @Override
+    public byte @Nullable [] scan(final List<Range> ranges, final boolean wantValues, final Visitor visitor) {
+        return scanBy(() -> RangesPass.run(
+                database, space.usedBytes(), new CachedTwins(cache, names), ranges, wantValues, visitor));
+    }
+
+    @Override
+    public void lookUpVersion(final byte[] place, final Visitor visitor) {
+        final byte[] key = RingPlace.keyOf(place);
+        final NodeReply found = new NodeReply();
+        if (reads.show(RingPlace.tokenOf(place), key, key.length, false, found) != RecordCache.HIT) {
+            scan(place, Arrays.copyOf(place, place.length + 1), 1, false, visitor);
+        } else if (found.result() != ReplicaReply.ABSENT) {
+            visitor.visit(key, found);
+        }
+    }
+
+    private byte @Nullable [] scanBy(final Supplier<byte @Nullable []> scan) {
         if (!users.enter()) {
             throw new IllegalStateException("the store is closed");
         }
         try {
-            return RangeScan.run(database, null, start, end, limitCount, wantValues, visitor);
+            return scan.get();
         } catch (final IllegalStateException e) {
             damages.note(e.getCause());
             throw e;
@@ -243,12 +289,12 @@ final class RocksEngine implements StorageEngine, Prefetcher {
 
     @Override
     public @Nullable HashTree hashTree() {
-        return treeBuilder.isDone() ? committer.tree() : null;
+        return treeBuilder.isDone() ? decider.tree() : null;
     }
 
     @Override
     public long entryCount() {
-        return committer.keyCount();
+        return decider.keyCount();
     }
 
     /** {@return the size of the data's files and of what is not in them yet, in bytes} */
@@ -282,7 +328,7 @@ final class RocksEngine implements StorageEngine, Prefetcher {
 
     @Override
     public long tombstoneCount() {
-        return committer.dead().tombstoneCount();
+        return decider.dead().tombstoneCount();
     }
 
     /** {@return how many batches were written; in the mode that always syncs, the number of syncs} */
@@ -297,10 +343,11 @@ final class RocksEngine implements StorageEngine, Prefetcher {
             compactor.cancel();
             users.leave();
         }
-        committer.finish();
+        queue.close();
         keeper.shutdown();
         stallTimer.shutdown();
         reads.finish();
+        readAhead.finish();
         users.shut();
         if (Thread.currentThread() == committing) {
             // Called back from a store: the thread closes the rest when it has returned.
@@ -321,7 +368,7 @@ final class RocksEngine implements StorageEngine, Prefetcher {
             compactor.surveyFiles();
             treeBuilder.run(env, compactor::isUrgent, closing);
             if (treeBuilder.isDone()) {
-                committer.dead().addTombstonesAtStart(treeBuilder.tombstoneCount());
+                decider.dead().addTombstonesAtStart(treeBuilder.tombstoneCount());
                 compactor.run(treeBuilder.liveBytes(), closing);
             }
         } catch (final InterruptedException e) {

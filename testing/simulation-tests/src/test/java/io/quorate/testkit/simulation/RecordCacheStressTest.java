@@ -6,25 +6,32 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
+import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
 import io.quorate.node.internal.Nodes;
+import io.quorate.node.internal.StepRunner;
 import io.quorate.node.internal.memory.KeyBatch;
 import io.quorate.node.internal.memory.Prefetcher;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.rocksdb.internal.RocksEngines;
+import io.quorate.rocksdb.internal.read.RecordCache;
 import io.quorate.testkit.FakeEnv;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.TestReply;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
+import io.quorate.version.internal.HybridLogicalClock;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,17 +41,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Races reads, writes, drops and evictions on a real store, whose cache must never differ from its database. */
+/** Races reads, writes, drops and evictions on a real store, whose cache and filter of names must never differ from its database. */
 @Tag("slow")
 final class RecordCacheStressTest {
     private static final NodeConfig CONFIG = NodeConfig.of("a:1", List.of(NodeDescriptor.of("a:1")));
@@ -69,6 +79,9 @@ final class RecordCacheStressTest {
 
     private long cacheBytes = DiskOptions.LEAST_RECORD_CACHE_BYTES;
     private Env env = new FakeEnv();
+    /** Without it, as during the scan at the start, the cache has to keep absent keys too. */
+    private boolean usesFilter;
+
     private StorageEngine engine;
     private StorageNode node;
 
@@ -220,6 +233,147 @@ final class RecordCacheStressTest {
         }
     }
 
+    @Test
+    void shouldMissNothingWhenTheFilterAnswersForDroppedKeys() throws Exception {
+        usesFilter = true;
+        shouldMissNothingThatWasAcknowledgedOrShownWhenReadsRaceWithWrites();
+    }
+
+    @Test
+    void shouldShowAnEarlierWriteWhenTheFilterAnswersForNewKeys() throws Exception {
+        usesFilter = true;
+        shouldShowAnEarlierWriteWhenALaterOneIsVisible();
+    }
+
+    /** Other threads look the keys up for the committer, while it writes them for a rival. */
+    @Test
+    void shouldCompareWithTheLatestVersionWhenStoresMissTheCache() throws Exception {
+        usesFilter = true;
+        final int first = 100;
+        final AtomicLongArray held = new AtomicLongArray(COLD_KEYS);
+        final AtomicInteger turn = new AtomicInteger();
+        final Consumer<Random> writer = random -> {
+            for (int step = turn.incrementAndGet(); step < 2 * ROUNDS; step = turn.incrementAndGet()) {
+                final int key = (step / HOT_KEYS + random.nextInt(20)) % COLD_KEYS;
+                final long before = held.get(key);
+                final Version version = new Version(step + random.nextInt(2 * HOT_KEYS), 1);
+                final TestReply reply = await(send(TestRequest.store(key(first + key), new byte[COLD_BYTES], version)));
+                assertTrue(reply.previousTimestamp() >= before, "a store has met an old version, seed " + seed);
+                held.accumulateAndGet(key, reply.timestamp(), Math::max);
+            }
+        };
+        race(List.of(writer, writer, writer, writer), List.of());
+    }
+
+    /** A prepare and a lower accept come by two connections, whose loops take the second steps. */
+    @Test
+    void shouldShowOneRivalTheOtherWhenTheirLoopsTakeTheSecondSteps() throws Exception {
+        usesFilter = true;
+        final ExecutorService loops = Executors.newFixedThreadPool(2);
+        final long low = HybridLogicalClock.of(env.wallMs(), 1);
+        final Consumer<Random> rivals = random -> {
+            for (int key = 0; key < STEPS; key++) {
+                final var accept = sendBy(loops, ReplicaRequest.ACCEPT, key, low, new byte[64]);
+                final var prepare = sendBy(loops, ReplicaRequest.PREPARE, key, low + 1, new byte[0]);
+                final boolean isStateSeen = await(prepare).previousTimestamp() == low;
+                assertEquals(low, await(accept).previousTimestamp(), "seed " + seed);
+                assertTrue(
+                        isStateSeen || await(accept).timestamp() == low + 1,
+                        "neither has seen the other, seed " + seed);
+            }
+        };
+        try {
+            race(List.of(rivals), List.of());
+        } finally {
+            loops.shutdownNow();
+        }
+    }
+
+    private CompletableFuture<TestReply> sendBy(
+            final ExecutorService loops, final byte kind, final int key, final long timestamp, final byte[] state) {
+        final CompletableFuture<TestReply> answer = new CompletableFuture<>();
+        final NodeRequest request =
+                new NodeRequest().begin(kind).version(timestamp, 1).keyAndValue(key(key), state);
+        loops.execute(() -> node.handle(request, new NodeReply(), new Connection(loops, sinkOf(answer))));
+        return answer;
+    }
+
+    private record Connection(ExecutorService loops, ReplySink sink) implements ReplySink, StepRunner {
+        @Override
+        public boolean tryHandOver(final Runnable step) {
+            loops.execute(step);
+            return true;
+        }
+
+        @Override
+        public void onReply(final NodeReply reply) {
+            sink.onReply(reply);
+        }
+
+        @Override
+        public void onFailure(final NodeReply reply, final int fate, final int code, final String detail) {
+            sink.onFailure(reply, fate, code, detail);
+        }
+    }
+
+    /** The keys crowd one bucket of the filter, until it overflows. */
+    @Test
+    void shouldCallNoStoredNameAbsentWhenNamesShareFingerprintsOverARestart() throws Exception {
+        final int part = 1_000;
+        final int[] keys = IntStream.iterate(0, key -> key + 1)
+                .filter(key -> (RecordCache.hashOf(tokenOf(key), key(key), Integer.BYTES) >>> 39 & 511) == 0)
+                .limit(5 * part)
+                .toArray();
+        final Path folder = Files.createTempDirectory("quorate-filter-stress");
+        try {
+            open(folder);
+            awaitScan();
+            for (int i = 0; i < part; i++) {
+                await(send(store(keys[i], 1)));
+                await(send(store(keys[part + i], 1)));
+                await(forget(keys[part + i], 1));
+            }
+            for (int i = 2 * part; i < 3 * part; i++) {
+                engine.beginFrame();
+                final var both = send(store(keys[i], 1)).thenCombine(forget(keys[i], 1), (stored, dropped) -> dropped);
+                engine.endFrame();
+                await(both);
+            }
+            writeColdKeys(1);
+            assertStored(keys, 0, part);
+            node.close();
+
+            open(folder);
+            assertStored(keys, 0, part / 2);
+            awaitScan();
+            assertStored(keys, part / 2, part);
+            for (int i = 3 * part; i < keys.length; i++) {
+                await(send(store(keys[i], 1)));
+            }
+            writeColdKeys(2);
+            assertStored(keys, 3 * part, keys.length);
+        } finally {
+            node.close();
+            deleteAll(folder);
+        }
+    }
+
+    private void assertStored(final int[] keys, final int from, final int to) {
+        for (int i = from; i < to; i++) {
+            assertEquals(1, await(send(TestRequest.readVersion(key(keys[i])))).timestamp(), "key " + keys[i]);
+        }
+    }
+
+    private CompletableFuture<TestReply> forget(final int key, final long timestamp) {
+        final CompletableFuture<TestReply> answer = new CompletableFuture<>();
+        Nodes.partsOf(node).forget(new PeerEntry(key(key), false, timestamp, 1, new byte[0]), sinkOf(answer));
+        return answer;
+    }
+
+    private static long tokenOf(final int key) {
+        return CONFIG.placement().hash().hash(key(key), 0, Integer.BYTES);
+    }
+
     private CompletableFuture<TestReply> writeThenRead(final int written, final int read) {
         return send(store(written, 1)).thenCompose(stored -> send(TestRequest.readVersion(key(read))));
     }
@@ -272,8 +426,7 @@ final class RecordCacheStressTest {
     }
 
     private long timestampOnDisk(final int key) {
-        final byte[] name = key(key);
-        final long token = CONFIG.placement().hash().hash(name, 0, name.length);
+        final long token = tokenOf(key);
         final long[] timestamp = {0};
         engine.scan(RingPlace.of(token), RingPlace.of(token + 1), 1, false, (found, entry) -> {
             timestamp[0] = entry.timestamp();
@@ -298,14 +451,14 @@ final class RecordCacheStressTest {
     private void race(final List<Consumer<Random>> writers, final List<Consumer<Random>> repeated) throws Exception {
         System.out.println("seed " + seed);
         final Path folder = Files.createTempDirectory("quorate-cache-stress");
-        final DiskOptions options =
-                new DiskOptions(SyncMode.ALWAYS, DiskOptions.LEAST_MEMORY_BYTES, why -> {}).withRecordCache(cacheBytes);
-        engine = new RocksEngines().open(folder.resolve("data"), CONFIG, options, env);
-        node = new StorageNode(CONFIG, engine, new FakeEnv());
+        open(folder);
         try {
-            for (int cold = 1; cold <= COLD_KEYS; cold++) {
-                await(send(TestRequest.store(key(-cold), new byte[COLD_BYTES], new Version(cold, 1))));
+            awaitScan();
+            if (!usesFilter) {
+                final Object filter = fieldOf(engine, "names").get(engine);
+                fieldOf(filter, "isComplete").set(filter, false);
             }
+            writeColdKeys(1);
             final List<Consumer<Random>> others = new ArrayList<>(repeated);
             others.add(random -> {
                 final int cold = 1 + random.nextInt(COLD_KEYS);
@@ -319,6 +472,30 @@ final class RecordCacheStressTest {
             node.close();
             deleteAll(folder);
         }
+    }
+
+    private void open(final Path folder) throws IOException {
+        final DiskOptions options =
+                new DiskOptions(SyncMode.ALWAYS, DiskOptions.LEAST_MEMORY_BYTES, why -> {}).withRecordCache(cacheBytes);
+        engine = new RocksEngines().open(folder.resolve("data"), CONFIG, options, env);
+        node = new StorageNode(CONFIG, engine, new FakeEnv());
+    }
+
+    private void awaitScan() {
+        Poll.until("the store has read its keys", () -> engine.hashTree() != null);
+    }
+
+    /** They push all other keys out of the cache. */
+    private void writeColdKeys(final long writerId) {
+        for (int cold = 1; cold <= COLD_KEYS; cold++) {
+            await(send(TestRequest.store(key(-cold), new byte[COLD_BYTES], new Version(cold, writerId))));
+        }
+    }
+
+    private static Field fieldOf(final Object owner, final String name) throws NoSuchFieldException {
+        final Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 
     private void run(final List<Consumer<Random>> writers, final List<Consumer<Random>> repeated)

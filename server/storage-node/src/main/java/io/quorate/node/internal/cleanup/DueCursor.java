@@ -3,6 +3,7 @@ package io.quorate.node.internal.cleanup;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.node.internal.ring.Range;
+import io.quorate.node.internal.store.CleanupReader;
 import io.quorate.node.internal.store.DueIndex;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PageReader;
@@ -32,6 +33,9 @@ final class DueCursor {
 
     private static final int PAGE_KEYS = 1_000;
 
+    /** Each may cost a read of the disk, and the time is checked only between pages. */
+    private static final int RANGES_PER_PAGE = 32;
+
     // From so many due ranges, one scan is cheaper than a search for each, unless it meets too much else.
     private static final int MIN_JOINED_RANGES = 32;
     private static final int MAX_RECORDS_PER_RANGE = 5;
@@ -53,6 +57,9 @@ final class DueCursor {
 
     private final Deque<Range> ranges = new ArrayDeque<>();
     private final Deque<PeerEntry> records = new ArrayDeque<>();
+    /** Whether this shard's ranges are read one by one, which can skip damaged records. */
+    private boolean hasMetDamage;
+
     private int shard;
     private int shardsLeft;
     private long dueMs;
@@ -114,12 +121,18 @@ final class DueCursor {
                 if (bytes > 0 && elapsedNs.getAsLong() > MAX_READING_NS) {
                     break;
                 }
-                readPage();
+                if (hasMetDamage || !(engine instanceof final CleanupReader reader)) {
+                    readPage();
+                } else {
+                    readTogether(reader);
+                }
                 bytes += records.isEmpty() ? MISS_BYTES : 0;
             } else {
                 shardsLeft--;
                 shard = (shard + stride) & (DueIndex.SHARDS - 1);
-                ranges.addAll(joinIfDense(index.take(shard, dueMs)));
+                final List<Range> due = index.take(shard, dueMs);
+                ranges.addAll(engine instanceof CleanupReader ? due : joinIfDense(due));
+                hasMetDamage = false;
             }
         }
         return batch;
@@ -131,6 +144,27 @@ final class DueCursor {
                 && engine.entryCount() <= inAllShards * MAX_RECORDS_PER_RANGE
                 && engine.usedBytes() <= EMPTY_STORE_BYTES + engine.entryCount() * MAX_MEAN_RECORD_BYTES;
         return isDense ? List.of(DueIndex.rangeOf(shard)) : due;
+    }
+
+    private void readTogether(final CleanupReader reader) {
+        final List<Range> some = ranges.stream().limit(RANGES_PER_PAGE).toList();
+        final List<PeerEntry> page = new ArrayList<>();
+        final byte[] next;
+        try {
+            next = reader.scan(some, wantValues, LocalStore.pageOf(page));
+        } catch (final IllegalStateException damagedOrClosed) {
+            hasMetDamage = true;
+            return;
+        }
+        records.addAll(page);
+        for (final Range range : some) {
+            ranges.remove();
+            final Range rest = next == null ? null : range.overlap(new Range(next, Range.ALL.end()));
+            if (rest != null) {
+                ranges.addFirst(rest);
+                return;
+            }
+        }
     }
 
     private void readPage() {

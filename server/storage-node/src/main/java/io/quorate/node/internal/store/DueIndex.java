@@ -3,6 +3,7 @@ package io.quorate.node.internal.store;
 import io.quorate.node.internal.ring.Range;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -26,6 +27,9 @@ public final class DueIndex {
 
     /** A cell is the 31 bits of a token that follow those of the shard. */
     private static final int CELL_BITS = Integer.SIZE - 1;
+
+    /** It does not keep so many lower bits of a token. So the range of a due record has this power of two in tokens, while memory lasts. */
+    public static final int LOST_BITS = Long.SIZE - Byte.SIZE - CELL_BITS;
 
     private static final int SHARD_SHIFT = Long.SIZE - Byte.SIZE;
     private static final int NEVER = Integer.MAX_VALUE;
@@ -52,7 +56,7 @@ public final class DueIndex {
             shards.compareAndSet(number, null, new Shard(number, shardCapacity));
         }
         Objects.requireNonNull(shards.get(number))
-                .add((int) (token >>> (SHARD_SHIFT - CELL_BITS)) & Integer.MAX_VALUE, secondOf(dueMs));
+                .add((int) (token >>> LOST_BITS) & Integer.MAX_VALUE, secondOf(dueMs));
         wake();
     }
 
@@ -83,15 +87,23 @@ public final class DueIndex {
         return false;
     }
 
-    /** Removes the due entries of a shard, and returns their ranges in the order of the ring. */
+    /** Removes the due entries of a shard, and returns their ranges in the order of the ring, without overlaps. */
     public List<Range> take(final int number, final long nowMs) {
         final Shard shard = shards.get(number);
         if (shard == null || shard.earliest > secondOf(nowMs)) {
             return List.of();
         }
         final List<Range> due = shard.take(secondOf(nowMs));
-        due.sort((one, other) -> Arrays.compareUnsigned(one.start(), other.start()));
-        return due;
+        due.sort(Comparator.comparingLong(Range::firstToken)
+                .thenComparing(Comparator.comparingLong(Range::lastToken).reversed()));
+        final List<Range> apart = new ArrayList<>(due.size());
+        for (final Range range : due) {
+            // A cell may lie within a range of the table. The tokens of a shard have one sign.
+            if (apart.isEmpty() || apart.get(apart.size() - 1).lastToken() < range.firstToken()) {
+                apart.add(range);
+            }
+        }
+        return apart;
     }
 
     /** All tokens of a shard. */

@@ -158,8 +158,13 @@ public final class LocalStore {
             final int limitCount,
             final boolean wantValues,
             final List<PeerEntry> entries) {
+        return scan(start, end, limitCount, wantValues, pageOf(entries));
+    }
+
+    /** Adds entries until they fill a page. */
+    public static StorageEngine.Visitor pageOf(final List<PeerEntry> entries) {
         final int[] bytes = new int[1];
-        return scan(start, end, limitCount, wantValues, (key, entry) -> {
+        return (key, entry) -> {
             if (bytes[0] > MAX_PAGE_BYTES) {
                 return false;
             }
@@ -167,7 +172,7 @@ public final class LocalStore {
             entries.add(entryOf(key, entry, value));
             bytes[0] += key.length + value.length;
             return true;
-        });
+        };
     }
 
     static byte[] valueOf(final ReplicaReply record) {
@@ -196,6 +201,15 @@ public final class LocalStore {
     void readOne(final byte[] key, final boolean wantValue, final List<PeerEntry> entries) {
         final byte[] place = placeOf(key);
         page(place, Arrays.copyOf(place, place.length + 1), 1, wantValue, entries);
+    }
+
+    /** Like {@link #readOne} without the value. It may not notice that the copy on disk is damaged. */
+    void readVersion(final byte[] key, final List<PeerEntry> entries) {
+        if (engine instanceof final CleanupReader reader && !closed) {
+            reader.lookUpVersion(placeOf(key), pageOf(entries));
+        } else {
+            readOne(key, false, entries);
+        }
     }
 
     private byte[] placeOf(final byte[] key) {

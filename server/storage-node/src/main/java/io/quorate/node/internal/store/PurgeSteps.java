@@ -36,7 +36,7 @@ public final class PurgeSteps {
         final List<PeerEntry> held = new ArrayList<>();
         for (final PeerEntry state : states) {
             try {
-                store.readOne(state.key(), false, held);
+                store.readVersion(state.key(), held);
                 if (state.tombstone()) {
                     addYoungPromise(state, floor, held);
                 }
@@ -51,7 +51,7 @@ public final class PurgeSteps {
     /** Call it after the state is read: a prepare that has read an older state has stored its promise before that. */
     public void addYoungPromise(final PeerEntry state, final long floor, final List<PeerEntry> held) {
         final int count = held.size();
-        store.readOne(AtomicNames.promiseOf(AtomicNames.keyOf(state.key())), false, held);
+        store.readVersion(AtomicNames.promiseOf(AtomicNames.keyOf(state.key())), held);
         if (held.size() > count && mayPurge(held.get(count), floor)) {
             held.remove(count);
         }

@@ -1,12 +1,13 @@
 package io.quorate.rocksdb.internal.commit;
 
 import io.quorate.rocksdb.internal.database.StoredRecord;
+import io.quorate.rocksdb.internal.read.NameFilter;
 import io.quorate.rocksdb.internal.read.RecordCache;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Committer}'s use of the {@link RecordCache}, for the stores of a batch.
+ * The {@link Committer}'s use of the {@link RecordCache} and the {@link NameFilter}, for the stores of a batch.
  *
  * <p><b>Threads.</b> The committer's. <b>Allocation.</b> None.
  */
@@ -14,6 +15,7 @@ final class BatchCache {
     private static final int PREFETCHED_STORES = 64;
 
     private final RecordCache cache;
+    private final NameFilter names;
     private final byte[] key = new byte[RecordCache.MAX_ENTRY_BYTES];
     private final byte[] copy = new byte[RecordCache.MAX_ENTRY_BYTES];
     private final ByteBuffer copyView = ByteBuffer.wrap(copy);
@@ -23,7 +25,8 @@ final class BatchCache {
     @SuppressWarnings("unused") // keeps the compiler from dropping the loads
     private int prefetched;
 
-    BatchCache(final RecordCache cache) {
+    BatchCache(final RecordCache cache, final NameFilter names) {
+        this.names = names;
         this.cache = cache;
     }
 
@@ -43,18 +46,25 @@ final class BatchCache {
         prefetched = sum;
     }
 
-    /** Returns null if the cache does not have the key of the store. The result is valid until the next call. */
+    /** Returns null if only RocksDB can tell what the key of the store holds. The result is valid until the next call. */
     @Nullable
     StoredRecord find(final StoreBatch batch, final int store) {
         final int length = batch.tryCopyKey(store, key)
                 ? cache.copy(batch.cacheHash(store), key, batch.keyLength(store), copy)
                 : -1;
-        return length < 0 ? null : found.pointTo(copyView, 0, length);
+        if (length < 0) {
+            return names.isAbsent(batch.cacheHash(store)) ? found.pointNowhere() : null;
+        }
+        return found.pointTo(copyView, 0, length);
     }
 
     void beginWrites(final StoreBatch batch, final ChangedKeys changed) {
         for (int i = 0; i < changed.count(); i++) {
-            cache.beginWrite(batch.cacheHash(changed.lastStoreOf(i)));
+            final int store = changed.lastStoreOf(i);
+            if (!changed.hadRecord(i) && !batch.isDrop(store)) {
+                names.add(batch.cacheHash(store));
+            }
+            cache.beginWrite(batch.cacheHash(store));
         }
     }
 
@@ -72,6 +82,9 @@ final class BatchCache {
                 cache.endWrite(batch.cacheHash(store), key, batch.keyLength(store), written);
             } else {
                 cache.endWriteWithoutRecord(batch.cacheHash(store));
+            }
+            if (isWritten && changed.hadRecord(i) && batch.isDrop(store)) {
+                names.remove(batch.cacheHash(store));
             }
         }
     }

@@ -13,8 +13,11 @@ final class ChangedKeys {
     /** An open hash table of store numbers. */
     private int[] table = new int[1 << 6];
 
-    /** The slots that are in use. */
-    private final int[] slots = new int[StoreBatch.MAX_STORES];
+    /** The slots that are in use, in the lower bits. While they are sorted, the upper bits have the start of their tokens. */
+    private final long[] slots = new long[StoreBatch.MAX_STORES];
+
+    /** By slot: whether its key had a record before the commit. */
+    private boolean[] hadRecord = new boolean[table.length];
 
     private int mask;
     private int count;
@@ -23,6 +26,7 @@ final class ChangedKeys {
         // At most half full, so that probes are short.
         final int size = Math.max(2, Integer.highestOneBit(batch.count()) << 2);
         if (size > table.length) {
+            hadRecord = new boolean[size];
             table = new int[size];
         }
         Arrays.fill(table, 0, size, NONE);
@@ -44,8 +48,9 @@ final class ChangedKeys {
         return table[slot];
     }
 
-    void set(final int slot, final int store) {
+    void set(final int slot, final int store, final boolean replacesRecord) {
         if (table[slot] == NONE) {
+            hadRecord[slot] = replacesRecord;
             slots[count++] = slot;
         }
         table[slot] = store;
@@ -57,6 +62,18 @@ final class ChangedKeys {
 
     /** Keys are numbered from 0 to below {@link #count}. */
     int lastStoreOf(final int key) {
-        return table[slots[key]];
+        return table[(int) slots[key]];
+    }
+
+    boolean hadRecord(final int key) {
+        return hadRecord[(int) slots[key]];
+    }
+
+    /** Numbers the keys in the order of the ring. RocksDB then finds the place of each in its write buffer next to that of the last. */
+    void sortByToken(final StoreBatch batch) {
+        for (int key = 0; key < count; key++) {
+            slots[key] |= (batch.token(lastStoreOf(key)) ^ Long.MIN_VALUE) & (-1L << Integer.SIZE);
+        }
+        Arrays.sort(slots, 0, count);
     }
 }

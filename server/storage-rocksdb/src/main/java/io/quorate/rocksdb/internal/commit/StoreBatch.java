@@ -3,8 +3,8 @@ package io.quorate.rocksdb.internal.commit;
 import io.quorate.node.NodeReply;
 import io.quorate.rocksdb.internal.database.StoredRecord;
 import io.quorate.rocksdb.internal.read.Lookup;
-import io.quorate.rocksdb.internal.read.ReadAhead;
 import io.quorate.rocksdb.internal.read.RecordCache;
+import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Stores that wait for one commit, with their bytes in one direct buffer. Allocates nothing once it has grown.
  *
- * <p><b>Threads.</b> One owner at a time: whoever holds the {@link Committer}'s lock while it fills, then the committer.
+ * <p><b>Threads.</b> One owner at a time: whoever holds the {@link StoreQueue}'s lock while it fills, then the committer.
  */
-final class StoreBatch implements ReadAhead.Batch {
+final class StoreBatch {
     private static final Logger LOG = LoggerFactory.getLogger(StoreBatch.class);
 
     /** The most stores of a batch. */
@@ -68,8 +68,12 @@ final class StoreBatch implements ReadAhead.Batch {
         this.records = bytes.duplicate();
     }
 
-    @Override
-    public int count() {
+    /** Whether a store with these flags needs the value that its key holds, and not only its version. */
+    static boolean needsHeldValue(final int flags) {
+        return (flags & (ReplicaRequest.FLAG_WANT_PREVIOUS | ReplicaRequest.FLAG_PURGE)) != 0;
+    }
+
+    int count() {
         return count;
     }
 
@@ -144,6 +148,22 @@ final class StoreBatch implements ReadAhead.Batch {
         return reply;
     }
 
+    void refuse(final int store, final String detail) {
+        final NodeReply reply = reply(store);
+        replies[store] = null;
+        reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, detail);
+    }
+
+    /** Does nothing if the store is answered. */
+    void refuseAsFull(final int store, final String detail) {
+        final NodeReply reply = takeReply(store);
+        if (reply != null) {
+            // Nothing bounds the previous values of failures that wait for their event loops.
+            reply.trim(0);
+            reply.failAsFull(ReplicaListener.CODE_OVERLOADED, detail);
+        }
+    }
+
     int requestFlags(final int store) {
         return fields[store * FIELDS + REQUEST_FLAGS];
     }
@@ -158,13 +178,6 @@ final class StoreBatch implements ReadAhead.Batch {
 
     boolean hasSamePlace(final int store, final int other) {
         return token(store) == token(other) && place(places, store).equals(place(records, other));
-    }
-
-    @Override
-    public byte[] copyOfPlace(final int store) {
-        final byte[] copy = new byte[fields[store * FIELDS + PLACE_LENGTH]];
-        bytes.get(fields[store * FIELDS + PLACE_AT], copy);
-        return copy;
     }
 
     /** Points the lookup at the key of a store. */
@@ -251,14 +264,21 @@ final class StoreBatch implements ReadAhead.Batch {
         used += length;
     }
 
-    /** Adds to what is written that the key of a store has no record any more. */
-    void drop(final int store, final WriteBatch from) throws RocksDBException {
+    /** Leaves a store without a record, so that its key is dropped. */
+    void drop(final int store) {
         fields[store * FIELDS + RECORD_LENGTH] = 0;
-        from.delete(place(places, store));
     }
 
-    /** Adds the record of a store to what is written. */
+    boolean isDrop(final int store) {
+        return fields[store * FIELDS + RECORD_LENGTH] == 0;
+    }
+
+    /** Adds the record of a store, or its drop, to what is written. */
     void write(final int store, final WriteBatch to) throws RocksDBException {
+        if (isDrop(store)) {
+            to.delete(place(places, store));
+            return;
+        }
         final int recordAt = fields[store * FIELDS + RECORD_AT];
         final int recordLength = fields[store * FIELDS + RECORD_LENGTH];
         sealer.seal(place(places, store), records, recordAt, recordLength);

@@ -4,7 +4,9 @@ import io.quorate.node.StorageEngine;
 import io.quorate.rocksdb.internal.database.Damages;
 import io.quorate.rocksdb.internal.database.Database;
 import io.quorate.rocksdb.internal.database.StoredRecord;
+import io.quorate.rocksdb.internal.read.NameFilter;
 import io.quorate.rocksdb.internal.read.RangeScan;
+import io.quorate.rocksdb.internal.read.RecordCache;
 import io.quorate.rocksdb.internal.space.DeadData;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaReply;
@@ -15,7 +17,7 @@ import org.rocksdb.Snapshot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds the keys that a store had at its start to its hash tree and counts them, slowly, while the {@link Committer} adds what changes. */
+/** Adds the keys that a store had at its start to its hash tree and its filter of names, and counts them, slowly, while the {@link Committer} adds what changes. */
 public final class TreeBuilder {
     private static final Logger LOG = LoggerFactory.getLogger(TreeBuilder.class);
     private static final int PAGE_KEYS = 1_000;
@@ -27,13 +29,16 @@ public final class TreeBuilder {
     private final Database database;
     private final Snapshot atStart;
     private final StorageEngine.Visitor adder;
+    private final NameFilter names;
     private final Damages damages;
     private volatile boolean isDone;
     private long tombstoneCount;
     private long liveBytes;
 
     /** To be created before the first store. {@link #run} must follow before the database is closed. */
-    public TreeBuilder(final Database database, final StorageEngine.Visitor adder, final Damages damages) {
+    public TreeBuilder(
+            final Database database, final StorageEngine.Visitor adder, final NameFilter names, final Damages damages) {
+        this.names = names;
         this.damages = damages;
         this.database = database;
         this.atStart = database.db().getSnapshot();
@@ -48,11 +53,18 @@ public final class TreeBuilder {
             long pauseNs = 0;
             while (next != null && !closing.await(pauseNs, TimeUnit.NANOSECONDS)) {
                 final long beganNs = env.nowNs();
-                next = RangeScan.run(database, atStart, next, NO_BOUND, PAGE_KEYS, true, this::add);
+                next = RangeScan.ofSnapshot(
+                        database,
+                        atStart,
+                        next,
+                        PAGE_KEYS,
+                        place -> names.add(RecordCache.hashOfPlace(place)),
+                        this::add);
                 pauseNs = isUrgent.getAsBoolean() ? 0 : PAUSE_FACTOR * (env.nowNs() - beganNs);
             }
             isDone = next == null;
             if (isDone) {
+                names.complete();
                 LOG.info("the hash tree is complete: repairs read only what differs");
                 damages.foundNone();
             }

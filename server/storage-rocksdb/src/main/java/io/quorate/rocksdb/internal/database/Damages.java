@@ -79,6 +79,10 @@ public final class Damages {
         lostFile = loss;
     }
 
+    public boolean isDamaged() {
+        return damage() != null;
+    }
+
     /** What is damaged, and what to do; null if no damage is known. Does not wait for the disk. */
     public @Nullable String damage() {
         final String loss = lostFile;

@@ -46,6 +46,7 @@ public final class Database implements AutoCloseable {
     private static final double BUFFER_FILTER_SHARE = 0.02;
 
     private final Deque<AutoCloseable> natives = new ArrayDeque<>();
+    private final LookupCounts lookups = new LookupCounts();
     private final RocksDB db;
     private final LogSync logs;
     private final ReadOptions everywhere;
@@ -179,6 +180,10 @@ public final class Database implements AutoCloseable {
     /** By default, RocksDB counts each comparison of two keys, which takes a tenth of an insert or a lookup. */
     public void stopCountingOnThisThread() {
         db.setPerfLevel(PerfLevel.DISABLE);
+    }
+
+    public LookupCounts lookups() {
+        return lookups;
     }
 
     public long fileBytes() {

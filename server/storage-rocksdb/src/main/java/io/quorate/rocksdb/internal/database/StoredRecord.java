@@ -27,6 +27,9 @@ public final class StoredRecord {
     public static final byte NO_VERSION = 2;
     public static final byte PURGED_VERSIONS = 4;
 
+    /** Only in the cache: in place of the value stands its length. */
+    private static final byte VALUE_LEFT_OUT = 64;
+
     private static final byte FORMAT = 1;
     private static final int FLAGS_AT = 1;
     private static final int TIMESTAMP_AT = 2;
@@ -136,6 +139,24 @@ public final class StoredRecord {
 
     public int length() {
         return length;
+    }
+
+    /** False for the result of {@link #withoutValue}. */
+    public boolean isWhole() {
+        return (flags() & VALUE_LEFT_OUT) == 0;
+    }
+
+    /** The {@link #length} of the whole record. */
+    public int storedLength() {
+        return isWhole() ? length : length - Integer.BYTES + bytes.getInt(valueAt());
+    }
+
+    /** A copy of a whole record that tells all but the bytes of its value. */
+    public StoredRecord withoutValue() {
+        final int headLength = length - valueLength();
+        final ByteBuffer head = ByteBuffer.allocate(headLength + Integer.BYTES).put(0, bytes, at, headLength);
+        head.put(FLAGS_AT, (byte) (flags() | VALUE_LEFT_OUT)).putInt(headLength, valueLength());
+        return new StoredRecord().pointTo(head, 0, head.capacity());
     }
 
     public void copyTo(final byte[] to, final int offset) {

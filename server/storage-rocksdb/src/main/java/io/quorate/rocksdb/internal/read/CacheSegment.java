@@ -109,6 +109,18 @@ final class CacheSegment {
                 : null;
     }
 
+    /** Null if the hash has no record. */
+    byte @Nullable [] copyOfKey(final long hash) {
+        final long start = startOf(indexPageOf(hash), hash);
+        if (!isIntact(start)) {
+            return null;
+        }
+        final RingPage page = ringPageOf(start);
+        final int at = offsetOf(page, start);
+        return Arrays.copyOfRange(
+                page.bytes(), at + HEADER_BYTES, at + HEADER_BYTES + page.slab().getChar(at));
+    }
+
     /** The entry remembers its place, so that a key which is often written does not push the others out. */
     void evict(final long hash) {
         final IndexPage page = indexPageOf(hash);

@@ -1,8 +1,6 @@
 package io.quorate.rocksdb.internal.read;
 
 import io.quorate.time.Env;
-import io.quorate.transport.ReplicaListener;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
@@ -22,7 +20,7 @@ final class DiskReaders {
     private static final Logger LOG = LoggerFactory.getLogger(DiskReaders.class);
 
     /** A thread that has just ended its task is not free yet, so the pool needs more than can be at work. */
-    private static final int MAX_THREADS = 2 * (MissQueue.MAX_READERS + ReadAhead.THREADS);
+    private static final int MAX_THREADS = 2 * MissQueue.MAX_READERS;
 
     private static final long IDLE_S = 10;
     private static final int MAX_HELD_ANSWERS = 64;
@@ -60,11 +58,6 @@ final class DiskReaders {
         } else {
             refuse(misses.removeAll());
         }
-    }
-
-    /** For other reads of the disk. It rejects a task if no thread is free. */
-    Executor executor() {
-        return pool;
     }
 
     /** The readers end once they have answered what waits. */
@@ -115,14 +108,13 @@ final class DiskReaders {
                 startReaders();
             }
             work.lookUp(miss);
-            bytes += miss.reply.valueLength();
+            bytes += miss.valueLength();
         } while (found.size() < MAX_HELD_ANSWERS && bytes < MAX_HELD_BYTES && !pace.isSlow());
     }
 
     private static void refuse(final @Nullable Miss first) {
         for (Miss miss = first; miss != null; miss = miss.next) {
-            miss.reply.fail(
-                    ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, "too many reads wait for the disk");
+            miss.refuse();
         }
     }
 }

@@ -60,6 +60,7 @@ public final class Lookup {
      * @return the record, valid until the next call
      */
     public StoredRecord read(final Database database) throws RocksDBException, DamagedRecordException {
+        database.lookups().count();
         final boolean fills = lookupsUntilFill == 0;
         final StoredRecord result = read(database.db(), fills ? database.everywhere() : database.uncached());
         // Large records have no other cache, and seldom come alone.
@@ -94,6 +95,7 @@ public final class Lookup {
     /** Like {@link #read(Database)}, but null if that would need the disk. RocksDB tells that by an exception, which costs more than the read of a block. */
     @Nullable
     StoredRecord readCached(final Database database) throws RocksDBException, DamagedRecordException {
+        database.lookups().count();
         try {
             return read(database.db(), database.cached());
         } catch (final RocksDBException e) {

@@ -9,6 +9,7 @@ import io.quorate.rocksdb.internal.database.StoredRecord;
 import io.quorate.transport.ReplicaReply;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -29,11 +30,33 @@ public final class RangeScan {
 
     public static byte @Nullable [] run(
             final Database database,
+            final byte[] start,
+            final byte[] end,
+            final int limitCount,
+            final boolean wantValues,
+            final Visitor visitor) {
+        return run(database, null, start, end, limitCount, wantValues, place -> {}, visitor);
+    }
+
+    /** Reads a page with its values. {@code onPlace} also gets the records that have only purged versions, which no visitor sees. */
+    public static byte @Nullable [] ofSnapshot(
+            final Database database,
+            final Snapshot snapshot,
+            final byte[] start,
+            final int limitCount,
+            final Consumer<byte[]> onPlace,
+            final Visitor visitor) {
+        return run(database, snapshot, start, new byte[0], limitCount, true, onPlace, visitor);
+    }
+
+    private static byte @Nullable [] run(
+            final Database database,
             final @Nullable Snapshot snapshot,
             final byte[] start,
             final byte[] end,
             final int limitCount,
             final boolean wantValues,
+            final Consumer<byte[]> onPlace,
             final Visitor visitor) {
         try {
             if (snapshot == null && isOnePlace(start, end)) {
@@ -47,11 +70,15 @@ public final class RangeScan {
                     RocksIterator at = database.db()
                             .newIterator(end.length == 0 ? options : options.setIterateUpperBound(bound))) {
                 at.seek(start.length < Long.BYTES ? Arrays.copyOf(start, Long.BYTES) : start);
-                return page(at, limitCount, wantValues, visitor);
+                return page(at, limitCount, wantValues, onPlace, visitor);
             }
         } catch (final RocksDBException | DamagedRecordException e) {
-            throw new IllegalStateException("the scan meets a damaged record: " + e.getMessage(), e);
+            throw damaged(e);
         }
+    }
+
+    static IllegalStateException damaged(final Exception cause) {
+        return new IllegalStateException("the scan meets a damaged record: " + cause.getMessage(), cause);
     }
 
     private static boolean isOnePlace(final byte[] start, final byte[] end) {
@@ -71,6 +98,7 @@ public final class RangeScan {
     private static byte @Nullable [] lookUp(
             final Database database, final byte[] place, final boolean wantValue, final Visitor visitor)
             throws RocksDBException, DamagedRecordException {
+        database.lookups().count();
         final byte[] found = database.db().get(database.everywhere(), place);
         if (found == null) {
             return null;
@@ -84,7 +112,11 @@ public final class RangeScan {
     }
 
     private static byte @Nullable [] page(
-            final RocksIterator at, final int limitCount, final boolean wantValues, final Visitor visitor)
+            final RocksIterator at,
+            final int limitCount,
+            final boolean wantValues,
+            final Consumer<byte[]> onPlace,
+            final Visitor visitor)
             throws RocksDBException, DamagedRecordException {
         final NodeReply shown = new NodeReply();
         final StoredRecord record = new StoredRecord();
@@ -96,6 +128,7 @@ public final class RangeScan {
                 return place;
             }
             record.check(ByteBuffer.wrap(place), ByteBuffer.wrap(at.value()));
+            onPlace.accept(place);
             if (record.state() == ReplicaReply.ABSENT) {
                 continue;
             }

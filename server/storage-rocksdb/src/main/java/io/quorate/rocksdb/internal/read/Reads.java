@@ -10,6 +10,8 @@ import io.quorate.rocksdb.internal.database.StoredRecord;
 import io.quorate.rocksdb.internal.database.Users;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import java.util.Arrays;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -17,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the reads of a store: from the {@link RecordCache}, or else from RocksDB. A caller never waits for the disk, so it looks only into
+ * Answers the reads of a store: from the {@link RecordCache} or the {@link NameFilter}, or else from RocksDB. A caller never waits for the disk, so it looks only into
  * RocksDB's memory, and only while that tends to succeed. The {@link DiskReaders} do the rest, and get the misses of a frame together.
  *
  * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> Only for reads that are handed over.
@@ -57,10 +59,11 @@ public final class Reads implements DiskReaders.Work {
     private final Database database;
     private final Users users;
     private final RecordCache cache;
+    private final NameFilter names;
     private final LookupPool lookups;
     private final Damages damages;
     private final DiskWork work;
-    private final Env env;
+
     private final DiskPace pace;
     private final DiskReaders readers;
 
@@ -68,6 +71,7 @@ public final class Reads implements DiskReaders.Work {
             final Database database,
             final Users users,
             final RecordCache cache,
+            final NameFilter names,
             final LookupPool lookups,
             final Damages damages,
             final DiskWork work,
@@ -76,10 +80,11 @@ public final class Reads implements DiskReaders.Work {
         this.database = database;
         this.users = users;
         this.cache = cache;
+        this.names = names;
         this.lookups = lookups;
         this.damages = damages;
         this.work = work;
-        this.env = env;
+
         this.pace = new DiskPace(env);
         this.readers = new DiskReaders(env, pace, this, threads);
     }
@@ -87,36 +92,73 @@ public final class Reads implements DiskReaders.Work {
     /** The key must stay unchanged until the reply is answered. */
     public void read(
             final long token, final byte[] key, final int length, final boolean wantValue, final NodeReply reply) {
-        final long stamp = cache.show(RecordCache.hashOf(token, key, length), key, length, reply, wantValue);
+        final long stamp = show(token, key, length, wantValue, reply);
         if (stamp == RecordCache.HIT) {
             reply.complete();
-        } else {
-            onMiss(token, key, length, stamp, wantValue, reply);
+        } else if (!triesMemory(token, key, length, stamp, wantValue, reply)) {
+            handOver(new Miss(token, key, length, stamp, wantValue, reply));
         }
     }
 
-    private void onMiss(
+    /** Like {@link RecordCache#show}, but a name that the filter lacks is a hit too. */
+    public long show(
+            final long token, final byte[] key, final int length, final boolean wantValue, final NodeReply reply) {
+        final long hash = RecordCache.hashOf(token, key, length);
+        final long stamp = cache.show(hash, key, length, reply, wantValue);
+        if (stamp == RecordCache.HIT || !names.isAbsent(hash)) {
+            return stamp;
+        }
+        reply.setHeld(ReplicaReply.ABSENT, 0, 0);
+        return RecordCache.HIT;
+    }
+
+    /** Null unless the committer would have to look the key of a store up. {@link #handOver} then fills the cache instead. */
+    public @Nullable Miss missOfStore(final long token, final byte[] key, final int length, final boolean needsValue) {
+        final long hash = RecordCache.hashOf(token, key, length);
+        final long stamp = cache.check(hash, key, length, needsValue);
+        try {
+            // A write in flight is mostly one of this very key, and then puts it into the cache.
+            return stamp == RecordCache.HIT
+                            || RecordCache.isAmidWrite(stamp)
+                            || names.isAbsent(hash)
+                            || triesMemory(token, key, length, stamp, false, null)
+                    ? null
+                    : new Miss(token, Arrays.copyOf(key, length), length, stamp, false, null);
+        } catch (final OutOfMemoryError e) {
+            // The committer has a buffer of its own.
+            return null;
+        }
+    }
+
+    /** Has a reader look it up, now or at the end of this thread's frame. */
+    public void handOver(final Miss miss) {
+        final Caller caller = callers.get();
+        caller.gathered.add(miss);
+        if (!caller.isInFrame) {
+            handOver(caller);
+        }
+    }
+
+    /** Whether it has looked into RocksDB's memory, and that was enough. */
+    private boolean triesMemory(
             final long token,
             final byte[] key,
             final int length,
             final long stamp,
             final boolean wantValue,
-            final NodeReply reply) {
+            final @Nullable NodeReply reply) {
         final Caller caller = callers.get();
         if (caller.looksToSkip > 0) {
             caller.looksToSkip--;
         } else if (caller.gathered.isEmpty()) {
             if (answerFromMemory(token, key, length, stamp, wantValue, reply)) {
                 caller.penalty /= 2;
-                return;
+                return true;
             }
             caller.penalty = Math.min(MAX_SKIPPED_LOOKS, 2 * caller.penalty + 1);
             caller.looksToSkip = caller.penalty;
         }
-        caller.gathered.add(new Miss(token, key, length, stamp, wantValue, reply));
-        if (!caller.isInFrame) {
-            handOver(caller);
-        }
+        return false;
     }
 
     /** False if the read needs the disk. */
@@ -126,10 +168,9 @@ public final class Reads implements DiskReaders.Work {
             final int length,
             final long stamp,
             final boolean wantValue,
-            final NodeReply reply) {
+            final @Nullable NodeReply reply) {
         if (!users.enter()) {
-            refuseAsClosed(reply);
-            return true;
+            return false;
         }
         Exception problem = null;
         try {
@@ -140,7 +181,9 @@ public final class Reads implements DiskReaders.Work {
                     return false;
                 }
                 cache.fill(RecordCache.hashOf(token, key, length), stamp, key, length, found, wantValue);
-                found.showIn(reply, wantValue);
+                if (reply != null) {
+                    found.showIn(reply, wantValue);
+                }
             } catch (final RocksDBException | DamagedRecordException e) {
                 problem = e;
             } finally {
@@ -149,7 +192,9 @@ public final class Reads implements DiskReaders.Work {
         } finally {
             users.leave();
         }
-        answer(reply, problem);
+        if (reply != null) {
+            answer(reply, problem);
+        }
         return true;
     }
 
@@ -167,27 +212,6 @@ public final class Reads implements DiskReaders.Work {
     private void handOver(final Caller caller) {
         if (!caller.gathered.isEmpty()) {
             readers.submit(caller.gathered);
-        }
-    }
-
-    /** For the {@code Committer}. */
-    public ReadAhead newReadAhead() {
-        // With a pace of its own, since its keys may be in memory while those of gets are not.
-        final DiskPace own = new DiskPace(env);
-        return new ReadAhead(own, readers.executor(), place -> loadBlocksOf(place, own));
-    }
-
-    private void loadBlocksOf(final byte[] place, final DiskPace ofWrites) {
-        if (users.enter()) {
-            final long beganNs = ofWrites.beginLookup();
-            try {
-                database.db().get(database.everywhere(), place, new byte[0]);
-            } catch (final RocksDBException e) {
-                LOG.debug("a key cannot be read ahead; its write reports that", e);
-            } finally {
-                ofWrites.endLookup(beganNs);
-                users.leave();
-            }
         }
     }
 
@@ -219,7 +243,9 @@ public final class Reads implements DiskReaders.Work {
                     miss.keyLength,
                     found,
                     miss.wantValue);
-            found.showIn(miss.reply, miss.wantValue);
+            if (miss.reply != null) {
+                found.showIn(miss.reply, miss.wantValue);
+            }
             lookups.giveBack(lookup);
         } catch (final Throwable e) {
             // Also out of memory, for example. The request must still get an answer.
@@ -239,7 +265,10 @@ public final class Reads implements DiskReaders.Work {
         beginFrame();
         try {
             for (Miss miss = misses.poll(); miss != null; miss = misses.poll()) {
-                if (miss.isTooLate) {
+                if (miss.reply == null) {
+                    // The committer meets any problem again, and reports it.
+                    miss.arrive();
+                } else if (miss.isTooLate) {
                     refuseAsClosed(miss.reply);
                 } else {
                     answer(miss.reply, miss.problem);

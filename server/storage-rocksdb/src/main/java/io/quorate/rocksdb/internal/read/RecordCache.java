@@ -1,9 +1,13 @@
 package io.quorate.rocksdb.internal.read;
 
 import io.quorate.node.NodeReply;
+import io.quorate.node.RingPlace;
+import io.quorate.node.internal.store.DueIndex;
 import io.quorate.rocksdb.internal.database.StoredRecord;
+import io.quorate.transport.ReplicaReply;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records that were read or written last, and the keys that were found absent. It spares reads and stores their search in RocksDB.
@@ -20,20 +24,20 @@ import java.util.function.IntConsumer;
  *
  * <p>A key belongs to one {@link CacheSegment}, which grows on demand.
  *
- * <p><b>Threads.</b> Thread-safe, by a lock for each segment. <b>Allocation.</b> Only the pages by which it grows.
+ * <p><b>Threads.</b> Thread-safe, by a lock for each segment. <b>Allocation.</b> The pages by which it grows, and a few bytes for a large record.
  */
 public final class RecordCache {
     /** What {@link #show} returns instead of a stamp. */
-    static final long HIT = -1;
+    public static final long HIT = -1;
 
-    /** Of a key and its record together, so that a few large values do not evict all others. */
+    /** Of a key and its record together, so that a few large values do not evict all others. A larger record is kept without its value. */
     public static final int MAX_ENTRY_BYTES = 16 << 10;
 
     private static final int SEGMENTS = 32;
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
     /** Keys share stamps, so the write of one key also keeps a few others from being filled. */
-    private static final int STAMPS_PER_SEGMENT = 256;
+    private static final int STAMPS_PER_SEGMENT = 2_048;
 
     /** The upper half of a stamp counts the writes that have begun, and the lower half those in flight. */
     private static final long ONE_BEGUN = 1L << Integer.SIZE;
@@ -50,14 +54,21 @@ public final class RecordCache {
         Arrays.setAll(segments, number -> new Segment(new CacheSegment(pages, pagesPerSegment)));
     }
 
-    /** The two records of an atomic key have one token, and differ in the last byte of their names. */
+    /**
+     * The two records of an atomic key have one token, and differ in the last byte of their names. Their hashes are close, so that they share lines
+     * and pages of the processor's caches. A hash needs no more of the token than the {@link DueIndex} keeps, so clean-up can find both records.
+     */
     public static long hashOf(final long token, final byte[] key, final int keyLength) {
         return hashOf(token, keyLength == 0 ? 0 : key[keyLength - 1]);
     }
 
+    public static long hashOfPlace(final byte[] place) {
+        return hashOf(RingPlace.tokenOf(place), place.length == Long.BYTES ? 0 : place[place.length - 1]);
+    }
+
     public static long hashOf(final long token, final byte lastByteOfKey) {
-        final long product = (token ^ (token >>> Integer.SIZE) ^ Byte.toUnsignedLong(lastByteOfKey)) * GOLDEN_RATIO;
-        return Long.reverseBytes(product);
+        final long product = (token >>> DueIndex.LOST_BITS) * GOLDEN_RATIO;
+        return Long.reverseBytes(product) ^ (Byte.toUnsignedLong(lastByteOfKey) << Byte.SIZE);
     }
 
     /** Sets the reply to what the key holds, and returns {@link #HIT}. If it does not have the key, it returns the stamp for {@link #fill}. */
@@ -65,13 +76,41 @@ public final class RecordCache {
         final Segment segment = segmentOf(hash);
         synchronized (segment) {
             final StoredRecord found = segment.records.find(hash, key, keyLength);
-            if (found == null) {
+            if (found == null || (wantValue && !found.isWhole())) {
                 segment.missCount++;
                 return segment.stamps[stampOf(hash)];
             }
             found.showIn(reply, wantValue);
             return HIT;
         }
+    }
+
+    /** Like {@link #show} for whichever stored key has this hash in the cache. Returns a copy of that key, or null. */
+    byte @Nullable [] showAny(final long hash, final NodeReply reply, final boolean wantValue) {
+        final Segment segment = segmentOf(hash);
+        synchronized (segment) {
+            final byte[] key = segment.records.copyOfKey(hash);
+            final StoredRecord found = key == null ? null : segment.records.find(hash, key, key.length);
+            if (found == null || found.state() == ReplicaReply.ABSENT || (wantValue && !found.isWhole())) {
+                return null;
+            }
+            found.showIn(reply, wantValue);
+            return key;
+        }
+    }
+
+    /** Like {@link #show}, but it only tells whether it has the key. */
+    long check(final long hash, final byte[] key, final int keyLength, final boolean wantValue) {
+        final Segment segment = segmentOf(hash);
+        synchronized (segment) {
+            final StoredRecord found = segment.records.find(hash, key, keyLength);
+            return found == null || (wantValue && !found.isWhole()) ? segment.stamps[stampOf(hash)] : HIT;
+        }
+    }
+
+    /** Whether a stamp shows a write in flight, of its key or of another one. No fill succeeds with it. */
+    static boolean isAmidWrite(final long stamp) {
+        return (int) stamp != 0;
     }
 
     /**
@@ -86,13 +125,14 @@ public final class RecordCache {
             final int keyLength,
             final StoredRecord record,
             final boolean wantValue) {
-        if ((int) stamp != 0 || !fits(keyLength, record)) {
+        final StoredRecord entry = entryOf(keyLength, record);
+        if (isAmidWrite(stamp) || entry == null) {
             return;
         }
         final Segment segment = segmentOf(hash);
         synchronized (segment) {
             if (segment.stamps[stampOf(hash)] == stamp && (!wantValue || segment.records.admits(hash))) {
-                segment.records.add(hash, key, keyLength, record);
+                segment.records.add(hash, key, keyLength, entry);
             }
         }
     }
@@ -126,11 +166,12 @@ public final class RecordCache {
 
     /** RocksDB shows this record now. */
     public void endWrite(final long hash, final byte[] key, final int keyLength, final StoredRecord record) {
+        final StoredRecord entry = entryOf(keyLength, record);
         final Segment segment = segmentOf(hash);
         synchronized (segment) {
             segment.stamps[stampOf(hash)]--;
-            if (fits(keyLength, record)) {
-                segment.records.add(hash, key, keyLength, record);
+            if (entry != null) {
+                segment.records.add(hash, key, keyLength, entry);
             }
         }
     }
@@ -175,6 +216,16 @@ public final class RecordCache {
             }
         }
         return sum;
+    }
+
+    /** Null if not even its version can be kept. A cache must not fail a read or a commit for lack of memory. */
+    private static @Nullable StoredRecord entryOf(final int keyLength, final StoredRecord record) {
+        try {
+            final StoredRecord entry = fits(keyLength, record) || !record.isThere() ? record : record.withoutValue();
+            return fits(keyLength, entry) ? entry : null;
+        } catch (final OutOfMemoryError e) {
+            return null;
+        }
     }
 
     private static boolean fits(final int keyLength, final StoredRecord record) {

@@ -36,16 +36,16 @@ public final class DeadData {
         final int is = after.state();
         batchTombstones += (is == ReplicaReply.TOMBSTONE ? 1 : 0) - (was == ReplicaReply.TOMBSTONE ? 1 : 0);
         if (was == ReplicaReply.VALUE && is == ReplicaReply.VALUE) {
-            batchShrunkBytes += before.length() - after.length();
+            batchShrunkBytes += before.storedLength() - after.length();
         } else if (was == ReplicaReply.VALUE) {
-            batchDeletedBytes += placeLength + KEY_TRAILER_BYTES + before.length();
+            batchDeletedBytes += placeLength + KEY_TRAILER_BYTES + before.storedLength();
         }
     }
 
     public void countDrop(final int placeLength, final StoredRecord before) {
         batchTombstones -= before.state() == ReplicaReply.TOMBSTONE ? 1 : 0;
         // RocksDB's own marker of the drop has the key once more.
-        batchDeletedBytes += 2L * (placeLength + KEY_TRAILER_BYTES) + before.length();
+        batchDeletedBytes += 2L * (placeLength + KEY_TRAILER_BYTES) + before.storedLength();
     }
 
     /** The batch was written. */

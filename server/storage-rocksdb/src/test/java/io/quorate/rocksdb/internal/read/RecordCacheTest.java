@@ -64,7 +64,7 @@ final class RecordCacheTest {
             final int number = random.nextInt(latest.length);
             final byte[] key = {(byte) (number >> 16), (byte) (number >> 8), (byte) number, 0};
             // Two keys share a hash.
-            final long hash = RecordCache.hashOf(number & ~1, key, key.length);
+            final long hash = RecordCache.hashOf((long) (number & ~1) << Integer.SIZE, key, key.length);
             final long stamp = sized.show(hash, key, key.length, reply, true);
             final int valueBytes = random.nextInt(
                     random.nextInt(20_000 / usualBytes) == 0 ? 2 * RecordCache.MAX_ENTRY_BYTES : usualBytes);
