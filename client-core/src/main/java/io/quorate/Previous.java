@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Ownership.</b> The value belongs to the caller; the client keeps no reference to it.
  *
- * @param known false if a counted replica cannot report the previous state, as older servers cannot, if the previous values of a batch
- *     would have exhausted the heap, or if a replica fails while the put of a large value races with another write; all else is then empty
+ * @param known false if a counted replica cannot report the previous state, as older servers cannot, or if the previous values of a batch
+ *     would have exhausted the heap; all else is then empty
  * @param exists whether the key had a value
  * @param value the value; null if there was none or the call did not ask for it ({@link CallOptions#withWantPrevious})
  * @param version version of the value, or of the delete that had removed it; null if there was neither

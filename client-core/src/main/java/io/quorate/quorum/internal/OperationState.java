@@ -103,7 +103,6 @@ public final class OperationState {
         planned = false;
         candidateFixed = false;
         write.superseded = false;
-        write.spared.clear();
         // The previous state is now unknown: replicas may report what this operation itself has written.
         write.previousKnown = !mayHaveApplied();
     }

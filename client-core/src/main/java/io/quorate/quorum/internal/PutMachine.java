@@ -80,10 +80,6 @@ public final class PutMachine implements QuorumMachine {
 
     @Override
     public void onTick(final OperationState op, final Effects out) {
-        if (op.decision == Decision.NONE && op.write.storing && hasQuorum(op) && op.sender.isOverdue()) {
-            // It has waited only for the previous value, so it has succeeded.
-            awaitAcks(op, out);
-        }
         op.checkDeadline(Decision.DEADLINE, out);
         proceed(op, out);
     }
@@ -119,9 +115,6 @@ public final class PutMachine implements QuorumMachine {
         op.write.superseded |= isSuperseded(reply.result());
         if (!tellsPrevious(reply.result(), reply.previous())) {
             op.write.previousKnown = false;
-            return;
-        }
-        if (op.write.spared.takes(replica, reply)) {
             return;
         }
         final int previous = reply.previous();
@@ -162,9 +155,6 @@ public final class PutMachine implements QuorumMachine {
             op.decide(Decision.DEADLINE, out);
         } else if (out.stamp(op.write.seenTimestamp, op.write.nodeWallMs)) {
             op.required = op.confirmCount;
-            if (op.write.expectsLargePrevious) {
-                op.write.spared.choose(op);
-            }
             // An error must tell what the replicas have said to the store.
             op.found.forgetReports();
             startStores(op, out);
@@ -173,20 +163,12 @@ public final class PutMachine implements QuorumMachine {
         }
     }
 
-    private static boolean hasQuorum(final OperationState op) {
-        return op.sender.quorums.areMet(op.store.mask(Round.ANSWERED), op.required);
-    }
-
     /** Decides the operation once enough replicas have acknowledged, or too few still can. */
     private static void awaitAcks(final OperationState op, final Effects out) {
         final Quorums quorums = op.sender.quorums;
         final int acks = op.store.mask(Round.ANSWERED);
-        if (hasQuorum(op)) {
-            final boolean lacksValue = op.write.spared.withholdValue(op);
-            if (!lacksValue || !op.write.spared.mayBeMadeUpFor(op)) {
-                op.write.previousKnown &= !lacksValue;
-                op.decide(Decision.OK, out);
-            }
+        if (quorums.areMet(acks, op.required)) {
+            op.decide(Decision.OK, out);
             return;
         }
         if (quorums.areMet(acks | op.store.openMask(), op.required)) {

@@ -107,10 +107,6 @@ final class Sender {
         return replicas & ~unhealthyMask;
     }
 
-    int notSilentAmong(final int replicas) {
-        return replicas & ~silentMask;
-    }
-
     void noteNoVote(final int replica) {
         noVoteMask |= 1 << replica;
     }

@@ -18,8 +18,6 @@ public final class Write {
     byte readKind;
     boolean superseded;
     boolean previousKnown;
-    boolean expectsLargePrevious;
-    final SparedReplicas spared = new SparedReplicas();
 
     Write() {}
 
@@ -30,21 +28,6 @@ public final class Write {
         seenTimestamp = 0;
         nodeWallMs = 0;
         readKind = ReplicaRequest.READ_VERSION;
-        expectsLargePrevious = false;
-    }
-
-    /** Lets a put that reads first ask fewer replicas for the value that it replaces. */
-    public void expectLargePrevious() {
-        expectsLargePrevious = true;
-    }
-
-    /**
-     * {@return whether a store must not ask this replica for the previous value}
-     *
-     * @param replica index in the preference list
-     */
-    public boolean spares(final int replica) {
-        return spared.contains(replica);
     }
 
     /** Makes the first phase ask for whole values, since a replica cannot send a version alone. */

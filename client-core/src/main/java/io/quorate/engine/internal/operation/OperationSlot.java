@@ -364,7 +364,6 @@ public final class OperationSlot extends SendingSlot implements Effects, Operati
         }
         sends.begin(correlationId, kind, state.nowNs());
         try {
-            request.spare(state.write().spares(replica));
             request.kind(kind);
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);

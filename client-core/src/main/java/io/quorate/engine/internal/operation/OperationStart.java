@@ -35,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None, except for refusals.
  */
 public final class OperationStart {
-    /** A value is probably as large as the one that it replaces. From this size, a copy less is worth a rare wait for a slower replica. */
-    private static final int LARGE_PREVIOUS_BYTES = 2 << 10;
 
     /** The purpose of an operation. */
     public enum Intent {
@@ -253,9 +251,6 @@ public final class OperationStart {
             slot.request().key(key, keyOffset, keyLength);
             slot.request().value(value, valueOffset, isPut ? valueLength : 0, !isPut);
             slot.request().wantPrevious(wantPrevious);
-            if (wantPrevious && valueLength >= LARGE_PREVIOUS_BYTES) {
-                slot.state().write().expectLargePrevious();
-            }
             if (intent == Intent.RESUME) {
                 slot.state().sentBefore();
             } else if (intent == Intent.PURGE) {

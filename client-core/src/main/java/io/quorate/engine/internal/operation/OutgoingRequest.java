@@ -25,7 +25,6 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
     private boolean isGet;
     private boolean tombstone;
     private boolean wantPrevious;
-    private boolean isSpared;
     private boolean purge;
     private int furtherFlags;
     private boolean writeBackReady;
@@ -70,7 +69,6 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
         isGet = true;
         tombstone = false;
         wantPrevious = false;
-        isSpared = false;
         purge = false;
         furtherFlags = 0;
         writeBackReady = false;
@@ -113,12 +111,6 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
 
     void wantPrevious(final boolean wanted) {
         wantPrevious = wanted;
-    }
-
-    /** Sets whether the next send leaves the previous value out. {@link #kind(byte)} must follow. */
-    void spare(final boolean spares) {
-        isEncoded &= spares == isSpared;
-        isSpared = spares;
     }
 
     /** Turns the store of a version into its purge. */
@@ -227,9 +219,7 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
             return FLAG_PURGE;
         }
         final int tombstoneFlag = isStore() && tombstone ? FLAG_TOMBSTONE : 0;
-        return kind == STORE && wantPrevious && !isSpared
-                ? tombstoneFlag | FLAG_WANT_PREVIOUS
-                : tombstoneFlag | furtherFlags;
+        return kind == STORE && wantPrevious ? tombstoneFlag | FLAG_WANT_PREVIOUS : tombstoneFlag | furtherFlags;
     }
 
     @Override
