@@ -32,6 +32,9 @@ public final class NodeReply extends ReplyFields implements RefusalSink {
     private static final byte[] NO_KEY = new byte[0];
     private static final int MAX_KEPT_STEP_BYTES = 2_048;
 
+    /** Enough for most sessions and cache entries, whose reads would otherwise each allocate their size. */
+    private static final int MAX_KEPT_STATE_BYTES = 16 << 10;
+
     private ByteBuffer buffer = NO_BYTES;
     private byte[] keyScratch = NO_KEY;
     private @Nullable Lookup lookup;
@@ -362,7 +365,7 @@ public final class NodeReply extends ReplyFields implements RefusalSink {
         }
         if (ReplicaRequest.isAtomic(kind) && atomicStep != null) {
             atomicStep.request().trim(MAX_KEPT_STEP_BYTES);
-            atomicStep.reply().trim(MAX_KEPT_STEP_BYTES);
+            atomicStep.reply().trim(MAX_KEPT_STATE_BYTES);
         }
         isOpen = false;
 
