@@ -11,10 +11,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
 
 /** Reads a page of a range, as {@link io.quorate.node.StorageEngine#scan} describes it. */
@@ -62,15 +60,10 @@ public final class RangeScan {
             if (snapshot == null && isOnePlace(start, end)) {
                 return lookUp(database, start, wantValues, visitor);
             }
-            try (Slice bound = new Slice(end);
-                    ReadOptions options = new ReadOptions()
-                            .setFillCache(limitCount <= FEW_KEYS || isNarrow(start, end))
-                            .setSnapshot(snapshot);
-                    // Without the bound, it would step over all dropped keys behind the range to find the next one.
-                    RocksIterator at = database.db()
-                            .newIterator(end.length == 0 ? options : options.setIterateUpperBound(bound))) {
-                at.seek(start.length < Long.BYTES ? Arrays.copyOf(start, Long.BYTES) : start);
-                return page(at, limitCount, wantValues, onPlace, visitor);
+            final boolean fillsCache = limitCount <= FEW_KEYS || isNarrow(start, end);
+            try (BoundedIterator iterator = new BoundedIterator(database, end, fillsCache, snapshot)) {
+                iterator.at.seek(start.length < Long.BYTES ? Arrays.copyOf(start, Long.BYTES) : start);
+                return page(iterator.at, limitCount, wantValues, onPlace, visitor);
             }
         } catch (final RocksDBException | DamagedRecordException e) {
             throw damaged(e);
@@ -104,11 +97,22 @@ public final class RangeScan {
             return null;
         }
         final StoredRecord record = new StoredRecord().check(ByteBuffer.wrap(place), ByteBuffer.wrap(found));
-        final NodeReply shown = new NodeReply();
+        return show(place, record, new NodeReply(), wantValue, visitor) ? null : place.clone();
+    }
+
+    /** Shows a record, unless it has only purged versions. False if the visitor stops the scan. */
+    static boolean show(
+            final byte[] place,
+            final StoredRecord record,
+            final NodeReply shown,
+            final boolean wantValue,
+            final Visitor visitor) {
+        if (record.state() == ReplicaReply.ABSENT) {
+            return true;
+        }
+        shown.setValue(place, 0, 0);
         record.showIn(shown, wantValue);
-        return record.state() == ReplicaReply.ABSENT || visitor.visit(RingPlace.keyOf(place), shown)
-                ? null
-                : place.clone();
+        return visitor.visit(RingPlace.keyOf(place), shown);
     }
 
     private static byte @Nullable [] page(
@@ -129,15 +133,10 @@ public final class RangeScan {
             }
             record.check(ByteBuffer.wrap(place), ByteBuffer.wrap(at.value()));
             onPlace.accept(place);
-            if (record.state() == ReplicaReply.ABSENT) {
-                continue;
-            }
-            shown.setValue(place, 0, 0);
-            record.showIn(shown, wantValues);
-            if (!visitor.visit(RingPlace.keyOf(place), shown)) {
+            if (!show(place, record, shown, wantValues, visitor)) {
                 return place;
             }
-            visited++;
+            visited += record.state() == ReplicaReply.ABSENT ? 0 : 1;
         }
         try {
             // An iterator that meets damage ends as if there were no more keys.

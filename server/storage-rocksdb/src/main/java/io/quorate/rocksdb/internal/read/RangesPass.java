@@ -7,15 +7,12 @@ import io.quorate.node.internal.ring.Range;
 import io.quorate.rocksdb.internal.database.DamagedRecordException;
 import io.quorate.rocksdb.internal.database.Database;
 import io.quorate.rocksdb.internal.database.StoredRecord;
-import io.quorate.transport.ReplicaReply;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.Slice;
 
 /**
  * Reads many small ranges from the cache, or else with one iterator, which steps over short gaps and seeks over long ones. One thread, and one use.
@@ -27,16 +24,21 @@ public final class RangesPass {
     /** A member's keys do not cover the ring evenly, so a gap may hold more than it seems to. */
     private static final int MAX_STEPS = 32;
 
-    private final RocksIterator at;
+    private final Database database;
+    private final byte[] end;
     private final long shortGapTokens;
     private final NodeReply shown = new NodeReply();
     private final StoredRecord record = new StoredRecord();
 
+    /** Null until a range is not in the cache. */
+    private @Nullable BoundedIterator iterator;
+
     /** Where the iterator is; null at its end. */
     private byte @Nullable [] place;
 
-    private RangesPass(final RocksIterator at, final long storeBytes) {
-        this.at = at;
+    private RangesPass(final Database database, final long storeBytes, final byte[] end) {
+        this.database = database;
+        this.end = end;
         this.shortGapTokens = Long.divideUnsigned(-1, 1 + storeBytes / SEEK_BYTES);
     }
 
@@ -48,81 +50,68 @@ public final class RangesPass {
             final List<Range> ranges,
             final boolean wantValues,
             final Visitor visitor) {
-        for (int i = 0; i < ranges.size(); i++) {
-            if (!cached.find(ranges.get(i), wantValues)) {
-                return read(database, storeBytes, cached, ranges.subList(i, ranges.size()), wantValues, visitor);
+        final RangesPass pass = new RangesPass(
+                database, storeBytes, ranges.get(ranges.size() - 1).end());
+        try {
+            for (final Range range : ranges) {
+                final byte[] next;
+                if (cached.find(range, wantValues)) {
+                    next = cached.visit(visitor) ? null : range.start();
+                } else {
+                    next = pass.read(range, wantValues, visitor);
+                }
+                if (next != null) {
+                    return next;
+                }
             }
-            if (!cached.visit(visitor)) {
-                return ranges.get(i).start();
-            }
-        }
-        return null;
-    }
-
-    private static byte @Nullable [] read(
-            final Database database,
-            final long storeBytes,
-            final CachedTwins cached,
-            final List<Range> ranges,
-            final boolean wantValues,
-            final Visitor visitor) {
-        final byte[] end = ranges.get(ranges.size() - 1).end();
-        try (Slice bound = new Slice(end);
-                ReadOptions options = new ReadOptions();
-                RocksIterator at =
-                        database.db().newIterator(end.length == 0 ? options : options.setIterateUpperBound(bound))) {
-            return new RangesPass(at, storeBytes).visit(cached, ranges, wantValues, visitor);
+            return null;
         } catch (final RocksDBException | DamagedRecordException e) {
             throw RangeScan.damaged(e);
+        } finally {
+            if (pass.iterator != null) {
+                pass.iterator.close();
+            }
         }
     }
 
-    private byte @Nullable [] visit(
-            final CachedTwins cached, final List<Range> ranges, final boolean wantValues, final Visitor visitor)
+    private byte @Nullable [] read(final Range range, final boolean wantValues, final Visitor visitor)
             throws RocksDBException, DamagedRecordException {
-        seek(ranges.get(0).start());
-        for (final Range range : ranges) {
-            if (cached.find(range, wantValues)) {
-                if (!cached.visit(visitor)) {
-                    at.status();
-                    return range.start();
-                }
-                continue;
+        final RocksIterator at = moveTo(range.start());
+        while (place != null && (range.end().length == 0 || Arrays.compareUnsigned(place, range.end()) < 0)) {
+            record.check(ByteBuffer.wrap(place), ByteBuffer.wrap(at.value()));
+            if (!RangeScan.show(place, record, shown, wantValues, visitor)) {
+                return place;
             }
-            moveTo(range.start());
-            while (place != null && (range.end().length == 0 || Arrays.compareUnsigned(place, range.end()) < 0)) {
-                record.check(ByteBuffer.wrap(place), ByteBuffer.wrap(at.value()));
-                shown.setValue(place, 0, 0);
-                record.showIn(shown, wantValues);
-                if (record.state() != ReplicaReply.ABSENT && !visitor.visit(RingPlace.keyOf(place), shown)) {
-                    return place;
-                }
-                step();
-            }
+            at.next();
+            notePlace(at);
         }
-        // An iterator that meets damage ends as if there were no more keys.
-        at.status();
         return null;
     }
 
-    private void moveTo(final byte[] start) {
+    private RocksIterator moveTo(final byte[] start) throws RocksDBException {
+        if (iterator == null) {
+            iterator = new BoundedIterator(database, end, true, null);
+            iterator.at.seek(start);
+            notePlace(iterator.at);
+        }
+        final RocksIterator at = iterator.at;
         for (int steps = 0; place != null && Arrays.compareUnsigned(place, start) < 0; steps++) {
             final long gap = RingPlace.tokenOf(start) - RingPlace.tokenOf(place);
             if (steps < MAX_STEPS && Long.compareUnsigned(gap, shortGapTokens) <= 0) {
-                step();
+                at.next();
             } else {
-                seek(start);
+                at.seek(start);
             }
+            notePlace(at);
         }
+        return at;
     }
 
-    private void step() {
-        at.next();
+    private void notePlace(final RocksIterator at) throws RocksDBException {
         place = at.isValid() ? at.key() : null;
-    }
-
-    private void seek(final byte[] start) {
-        at.seek(start);
-        place = at.isValid() ? at.key() : null;
+        if (place == null) {
+            // An iterator that meets damage ends as if there were no more keys.
+            at.status();
+        }
     }
 }
