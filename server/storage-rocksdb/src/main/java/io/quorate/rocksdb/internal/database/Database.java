@@ -182,6 +182,18 @@ public final class Database implements AutoCloseable {
         db.setPerfLevel(PerfLevel.DISABLE);
     }
 
+    /** Times this thread's reads of files, which slows its lookups. */
+    public void beginTiming() {
+        db.getPerfContext().reset();
+        db.setPerfLevel(PerfLevel.ENABLE_TIME_EXCEPT_FOR_MUTEX);
+    }
+
+    /** {@return how long this thread has read files since {@link #beginTiming}, in nanoseconds} */
+    public long endTiming() {
+        stopCountingOnThisThread();
+        return db.getPerfContext().getBlockReadTime();
+    }
+
     public LookupCounts lookups() {
         return lookups;
     }

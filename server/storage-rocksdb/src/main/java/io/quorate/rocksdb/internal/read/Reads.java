@@ -30,22 +30,18 @@ public final class Reads implements DiskReaders.Work {
     /** After a look into RocksDB's memory has failed, at most so many misses go to the readers without one. */
     private static final int MAX_SKIPPED_LOOKS = 256;
 
+    /** A reader times only one of so many lookups. */
+    private static final int LOOKUPS_PER_TIMING = 7;
+
     /** What one thread has done lately. */
     private static final class Caller {
         private boolean isInFrame;
         private final MissList gathered = new MissList();
         private int penalty;
         private int looksToSkip;
+        private int lookupsUntilTiming;
 
-        private boolean isReader;
         private @Nullable ReplyBatch replies;
-
-        void becomeReader(final Database database) {
-            if (!isReader) {
-                isReader = true;
-                database.stopCountingOnThisThread();
-            }
-        }
 
         ReplyBatch replies() {
             if (replies == null) {
@@ -85,7 +81,7 @@ public final class Reads implements DiskReaders.Work {
         this.damages = damages;
         this.work = work;
 
-        this.pace = new DiskPace(env);
+        this.pace = new DiskPace();
         this.readers = new DiskReaders(env, pace, this, threads);
     }
 
@@ -229,13 +225,10 @@ public final class Reads implements DiskReaders.Work {
             miss.isTooLate = true;
             return;
         }
-        final long beganNs = pace.beginLookup();
         work.begin();
         try {
-            callers.get().becomeReader(database);
             final Lookup lookup = lookups.take();
-            final StoredRecord found =
-                    lookup.aimAt(miss.token, miss.key, miss.keyLength).read(database);
+            final StoredRecord found = readAndPace(lookup.aimAt(miss.token, miss.key, miss.keyLength));
             cache.fill(
                     RecordCache.hashOf(miss.token, miss.key, miss.keyLength),
                     miss.stamp,
@@ -252,8 +245,21 @@ public final class Reads implements DiskReaders.Work {
             miss.problem = e;
         } finally {
             work.end();
-            pace.endLookup(beganNs);
             users.leave();
+        }
+    }
+
+    private StoredRecord readAndPace(final Lookup lookup) throws RocksDBException, DamagedRecordException {
+        final Caller caller = callers.get();
+        if (caller.lookupsUntilTiming-- > 0) {
+            return lookup.read(database);
+        }
+        caller.lookupsUntilTiming = LOOKUPS_PER_TIMING - 1;
+        database.beginTiming();
+        try {
+            return lookup.read(database);
+        } finally {
+            pace.note(database.endTiming());
         }
     }
 

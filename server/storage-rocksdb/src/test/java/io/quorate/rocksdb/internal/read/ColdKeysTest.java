@@ -1,11 +1,14 @@
 package io.quorate.rocksdb.internal.read;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.rocksdb.internal.Stores;
+import io.quorate.rocksdb.internal.database.Database;
 import io.quorate.testkit.internal.Poll;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,41 @@ class ColdKeysTest {
         }
 
         assertEquals(Set.of(true), arePartitioned(folder));
+    }
+
+    @Test
+    void shouldTimeOnlyTheReadsOfFilesWhenALookupIsTimed(@TempDir final Path folder) throws Exception {
+        final byte[] inFile = {1};
+        final byte[] inBuffer = {2};
+        try (Database database = Database.open(folder, Database.Access.CREATE, 16 << 20)) {
+            database.db().put(inFile, inFile);
+            database.flush();
+            database.db().put(inBuffer, inBuffer);
+
+            database.beginTiming();
+            database.db().get(database.uncached(), inFile);
+            assertTrue(database.endTiming() > 0);
+
+            database.beginTiming();
+            database.db().get(database.uncached(), inBuffer);
+            assertEquals(0, database.endTiming());
+        }
+    }
+
+    /** Each compaction of level 0 rewrites the base level, which must therefore not be the whole store. */
+    @Test
+    void shouldKeepALevelAboveTheStoreWhenItsWriteBuffersAreSmall(@TempDir final Path folder) throws Exception {
+        final byte[] value = new byte[100_000];
+        new Random(1).nextBytes(value);
+        try (Database database = Database.open(folder, Database.Access.CREATE, 16 << 20, 16 << 20, 1L << 40)) {
+            for (int key = 0; key < 250; key++) {
+                database.db().put(new byte[] {(byte) key}, value);
+            }
+            database.db().compactRange();
+
+            assertTrue(database.db().getLongProperty("rocksdb.base-level")
+                    < database.db().numberLevels() - 1);
+        }
     }
 
     private static Set<Boolean> arePartitioned(final Path folder) throws RocksDBException {

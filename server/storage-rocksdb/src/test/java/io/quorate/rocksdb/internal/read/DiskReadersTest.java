@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 final class DiskReadersTest implements DiskReaders.Work {
     private final FakeEnv env = new FakeEnv();
-    private final DiskPace pace = new DiskPace(env);
+    private final DiskPace pace = new DiskPace();
     private final DiskReaders readers = new DiskReaders(env, pace, this, Executors.defaultThreadFactory());
     private final List<Integer> answerSizes = new CopyOnWriteArrayList<>();
     private final AtomicInteger hangingCount = new AtomicInteger();
@@ -58,9 +58,7 @@ final class DiskReadersTest implements DiskReaders.Work {
     @Test
     void shouldUseAllReadersWhenTheDiskIsSlow() {
         while (!pace.isSlow()) {
-            final long beganNs = pace.beginLookup();
-            env.advanceNs(200_000);
-            pace.endLookup(beganNs);
+            pace.note(200_000);
         }
 
         readers.submit(misses(1, 100));
