@@ -36,9 +36,9 @@ public record FileSizes(long fileBytes, long unitBytes) {
         options.setArenaBlockSize(Math.min(MIB, Long.highestOneBit(bufferBytes / 8)));
         options.setTargetFileSizeBase(fileBytes);
         options.setMaxCompactionBytes(compactionBytes());
-        // One compaction takes all of level 0 and of the level below it, whatever the limit. It comes after every four
-        // buffers, so that level must not be much larger than they are.
-        options.setMaxBytesForLevelBase(Math.min(4 * Math.min(DEFAULT_BYTES, unitBytes), 8 * bufferBytes));
+        // One compaction takes all of level 0 and of the level below it, whatever the limit. With small buffers, a
+        // smaller level would be rewritten for less. But a further level costs each lookup more than that saves.
+        options.setMaxBytesForLevelBase(4 * Math.min(DEFAULT_BYTES, unitBytes));
         final boolean isTight = unitBytes <= bufferBytes;
         options.setLevel0SlowdownWritesTrigger(isTight ? 12 : 20);
         options.setLevel0StopWritesTrigger(isTight ? 16 : 36);

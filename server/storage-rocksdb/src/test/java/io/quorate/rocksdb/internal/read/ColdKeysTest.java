@@ -8,7 +8,6 @@ import io.quorate.rocksdb.internal.database.Database;
 import io.quorate.testkit.internal.Poll;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -58,22 +57,6 @@ class ColdKeysTest {
             database.beginTiming();
             database.db().get(database.uncached(), inBuffer);
             assertEquals(0, database.endTiming());
-        }
-    }
-
-    /** Each compaction of level 0 rewrites the base level, which must therefore not be the whole store. */
-    @Test
-    void shouldKeepALevelAboveTheStoreWhenItsWriteBuffersAreSmall(@TempDir final Path folder) throws Exception {
-        final byte[] value = new byte[100_000];
-        new Random(1).nextBytes(value);
-        try (Database database = Database.open(folder, Database.Access.CREATE, 16 << 20, 16 << 20, 1L << 40)) {
-            for (int key = 0; key < 250; key++) {
-                database.db().put(new byte[] {(byte) key}, value);
-            }
-            database.db().compactRange();
-
-            assertTrue(database.db().getLongProperty("rocksdb.base-level")
-                    < database.db().numberLevels() - 1);
         }
     }
 
