@@ -149,6 +149,10 @@ public final class NodeReply extends ReplyFields implements RefusalSink {
             buffer = NO_BYTES;
             wrapValue(buffer, 0, 0);
         }
+        if (atomicStep != null && !isOpen) {
+            // Both buffers share the limit.
+            atomicStep.reply().trim(Math.max(MAX_KEPT_STEP_BYTES, maxBytes - buffer.capacity()));
+        }
     }
 
     /**
