@@ -18,8 +18,18 @@ final class BoundedIterator implements AutoCloseable {
     BoundedIterator(
             final Database database, final byte[] end, final boolean fillsCache, final @Nullable Snapshot snapshot) {
         bound = new Slice(end);
-        options = new ReadOptions().setFillCache(fillsCache).setSnapshot(snapshot);
-        at = database.db().newIterator(end.length == 0 ? options : options.setIterateUpperBound(bound));
+        ReadOptions made = null;
+        try {
+            made = new ReadOptions().setFillCache(fillsCache).setSnapshot(snapshot);
+            at = database.db().newIterator(end.length == 0 ? made : made.setIterateUpperBound(bound));
+        } catch (final OutOfMemoryError e) {
+            if (made != null) {
+                made.close();
+            }
+            bound.close();
+            throw e;
+        }
+        options = made;
     }
 
     @Override

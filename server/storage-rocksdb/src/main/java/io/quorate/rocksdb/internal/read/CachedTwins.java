@@ -33,11 +33,9 @@ public final class CachedTwins {
         }
         for (int twin = 0; twin < SUFFIXES.length; twin++) {
             final long hash = RecordCache.hashOf(token, SUFFIXES[twin], AtomicNames.SUFFIX_BYTES);
-            final int count = names.mostNamesWith(hash);
             records[twin].setValue(SUFFIXES[twin], 0, 0);
-            keys[twin] = count == 1 ? cache.showAny(hash, records[twin], wantValues) : null;
-            // Once more, since the record may be that of a second name, which has come just now.
-            if (count != 0 && (keys[twin] == null || names.mostNamesWith(hash) != 1)) {
+            keys[twin] = cache.showOnly(hash, names, records[twin], wantValues);
+            if (keys[twin] == null && !names.isAbsent(hash)) {
                 return false;
             }
         }

@@ -85,11 +85,14 @@ public final class RecordCache {
         }
     }
 
-    /** Like {@link #show} for whichever stored key has this hash in the cache. Returns a copy of that key, or null. */
-    byte @Nullable [] showAny(final long hash, final NodeReply reply, final boolean wantValue) {
+    /** Like {@link #show} for the only stored key with this hash. Returns a copy of that key; null if it is not cached, or there may be others. */
+    byte @Nullable [] showOnly(
+            final long hash, final NameFilter names, final NodeReply reply, final boolean wantValue) {
         final Segment segment = segmentOf(hash);
         synchronized (segment) {
-            final byte[] key = segment.records.copyOfKey(hash);
+            // Under this lock, the count includes the cached key: a name enters the filter before the cache, and leaves
+            // it after.
+            final byte[] key = names.mostNamesWith(hash) == 1 ? segment.records.copyOfKey(hash) : null;
             final StoredRecord found = key == null ? null : segment.records.find(hash, key, key.length);
             if (found == null || found.state() == ReplicaReply.ABSENT || (wantValue && !found.isWhole())) {
                 return null;
