@@ -78,7 +78,7 @@ final class RecordCacheBugs {
                             "if ((int) stamp == 0 && !wantValue) { " + PAUSE + " } if (isAmidWrite(stamp) ||")),
             bug(
                     "RING_GROWS_BY_A_PAGE_THAT_IT_HAS",
-                    WRAP,
+                    WRAP.orCrash(),
                     in("CacheSegment", "ringPages++;", "ring[ringPages] = ring[ringPages / 2]; ringPages++;")),
             bug(
                     "ORDER_OF_TWO_KEYS_LOST",
@@ -104,12 +104,15 @@ final class RecordCacheBugs {
                                     + " if (isAmidWrite(stamp) ||")),
             bug(
                     "OVERWRITTEN_RECORD_COUNTS_AS_INTACT",
-                    WRAP,
+                    WRAP.orCrash(),
                     in(
                             "CacheSegment",
                             "end - start <= (long) ringPages << CachePages.SHIFT",
                             "end - start <= (ringPages + 1L) << CachePages.SHIFT")),
-            bug("PLACE_REUSED_FOR_A_LONGER_RECORD", READS, in("CacheSegment", "&& length <= placeLengthOf(last)", "")),
+            bug(
+                    "PLACE_REUSED_FOR_A_LONGER_RECORD",
+                    READS.orCrash(),
+                    in("CacheSegment", "&& length <= placeLengthOf(last)", "")),
             bug(
                     "NAME_ENTERS_AFTER_ITS_WRITE",
                     FILTERED_ORDER,

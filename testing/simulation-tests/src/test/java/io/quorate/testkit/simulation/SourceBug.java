@@ -16,7 +16,12 @@ record SourceBug(String name, Check check, List<Edit> edits) {
     private static final int MAX_SEEDS = 1_000;
 
     /** Names its method, because that has to be loaded anew with the planted classes. */
-    record Check(Class<?> owner, String method, OptionalLong seed) {
+    record Check(Class<?> owner, String method, OptionalLong seed, boolean countsExceptions) {
+
+        /** For a bug that overwrites other data. The product may trip over that before an assertion sees it. */
+        Check orCrash() {
+            return new Check(owner, method, seed, true);
+        }
 
         Method methodIn(final ClassLoader loader) throws ReflectiveOperationException {
             final Class<?> loaded = loader.loadClass(owner.getName());
@@ -30,12 +35,12 @@ record SourceBug(String name, Check check, List<Edit> edits) {
 
     /** A test without parameters. Prefer it to a seed, which a change of timing can move. */
     static Check script(final Class<?> test, final String method) {
-        return new Check(test, method, OptionalLong.empty());
+        return new Check(test, method, OptionalLong.empty(), false);
     }
 
     /** A method of {@link SeedChecks}, and a seed with which it finds the bug. */
     static Check seed(final String method, final long seed) {
-        return new Check(SeedChecks.class, method, OptionalLong.of(seed));
+        return new Check(SeedChecks.class, method, OptionalLong.of(seed), false);
     }
 
     /** Returns what the check has found. */
@@ -49,16 +54,15 @@ record SourceBug(String name, Check check, List<Edit> edits) {
         return "script: " + found;
     }
 
-    /** Null if it passes. Only a failed assertion counts: any other exception says that the edit has broken something else. */
-    private static String failureOf(final Method method, final Object... arguments)
-            throws ReflectiveOperationException {
+    /** Null if it passes. Usually only a failed assertion counts: any other exception says that the edit has broken something else. */
+    private String failureOf(final Method method, final Object... arguments) throws ReflectiveOperationException {
         final Constructor<?> constructor = method.getDeclaringClass().getDeclaredConstructor();
         AccessibleObject.setAccessible(new AccessibleObject[] {constructor, method}, true);
         try {
             method.invoke(constructor.newInstance(), arguments);
             return null;
         } catch (final InvocationTargetException e) {
-            if (!(e.getCause() instanceof AssertionError)) {
+            if (!(e.getCause() instanceof AssertionError) && !check.countsExceptions()) {
                 throw e;
             }
             return String.valueOf(e.getCause().getMessage());
