@@ -16,9 +16,6 @@ final class RewriteSchedule {
     /** The pause after a rewrite, as a multiple of the time that it took. */
     private static final int PAUSE_FACTOR = 30;
 
-    /** A rewrite costs what is alive. So the pause is this many times as long while that is most of the store. */
-    private static final int MOSTLY_ALIVE_FACTOR = 4;
-
     private static final long FIRST_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long SHORTEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long LONGEST_PAUSE_NS = TimeUnit.MINUTES.toNanos(5);
@@ -47,8 +44,7 @@ final class RewriteSchedule {
         final long room = space.roomBytes(Reserve.NONE);
         final long idleNs = nowNs - endedNs;
         if (!isNearlyFull(used, room)) {
-            final long wantedPauseNs = deadBytes > used / 2 ? pauseNs : MOSTLY_ALIVE_FACTOR * pauseNs;
-            return deadBytes > used / USUAL_SHARE && idleNs >= Math.min(wantedPauseNs, LONGEST_PAUSE_NS);
+            return deadBytes > used / USUAL_SHARE && idleNs >= Math.min(pauseNs, LONGEST_PAUSE_NS);
         }
         if (room > 0) {
             return deadBytes > Math.max(used / FULL_SHARE, Math.min(used / USUAL_SHARE, room));

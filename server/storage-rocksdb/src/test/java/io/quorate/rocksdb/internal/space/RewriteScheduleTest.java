@@ -15,10 +15,8 @@ class RewriteScheduleTest {
     @CsvSource({
         "only overwrites,            9000,   0, 500, 9999, false",
         "too little is dead,         9000,  90,   0, 9999, false",
-        "the pause lasts,            9000, 600,   0,   59, false",
-        "most is dead,               9000, 600,   0,   60, true",
-        "the longer pause lasts,     9000, 110,   0,  239, false",
-        "a tenth is dead,            9000, 110,   0,  240, true",
+        "the pause lasts,            9000, 500,   0,   59, false",
+        "a tenth is dead,            9000, 110,   0,   60, true",
         "no pause near the limit,     200, 110,   0,    0, true",
         "more dead than room,          90,  30,   0,    0, true",
         "full and a hundredth dead,    63,  11,   0,    0, true",
