@@ -94,7 +94,6 @@ public final class NodeFrame {
      * @param request its key lies in the buffer of {@link #announceFrom}
      */
     public void announce(final ReplicaRequest request) {
-
         if (ReplicaRequest.isAtomic(request.kind())) {
             keys.addAtomic(request.keyOffset(), request.keyLength());
         } else {

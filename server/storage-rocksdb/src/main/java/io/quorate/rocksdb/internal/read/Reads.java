@@ -59,7 +59,6 @@ public final class Reads implements DiskReaders.Work {
     private final LookupPool lookups;
     private final Damages damages;
     private final DiskWork work;
-
     private final DiskPace pace;
     private final DiskReaders readers;
 
@@ -80,7 +79,6 @@ public final class Reads implements DiskReaders.Work {
         this.lookups = lookups;
         this.damages = damages;
         this.work = work;
-
         this.pace = new DiskPace();
         this.readers = new DiskReaders(env, pace, this, threads);
     }
