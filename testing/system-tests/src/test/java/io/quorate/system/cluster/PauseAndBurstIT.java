@@ -3,7 +3,6 @@ package io.quorate.system.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.PutResult;
 import io.quorate.QuorateClient;
 import io.quorate.cli.Cli;
 import io.quorate.error.Outcome;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -81,21 +79,29 @@ class PauseAndBurstIT {
     @ValueSource(strings = {"quorate://", "quorate+grpc://"})
     void shouldLeaveNoPutInDoubtWhenVeryManyStartAtOnce(final String scheme) {
         try (QuorateClient client = QuorateClient.connect(scheme + nodes.target())) {
-            final List<CompletableFuture<PutResult>> puts = IntStream.range(0, 100_000)
-                    .mapToObj(i -> client.async().put("burst-" + i, "v"))
-                    .toList();
-
-            int succeeded = 0;
-            for (final CompletableFuture<PutResult> put : puts) {
-                try {
-                    put.join();
-                    succeeded++;
-                } catch (final CompletionException e) {
-                    assertEquals(Outcome.NOT_APPLIED, ((QuorateException) e.getCause()).outcome(), e::getMessage);
-                }
+            // A client that lacks CPU leaves writes in doubt, as docs/overload.md says. Beside three nodes and the
+            // compilers, a cold one does.
+            for (int round = 0; round < 100; round++) {
+                assertEquals(500, putAtOnce(client, "warm-up-", 500));
             }
+
+            final long succeeded = putAtOnce(client, "burst-", 100_000);
+
             assertTrue(succeeded >= 1_024, "succeeded: " + succeeded);
         }
+    }
+
+    /** Returns how many have succeeded. It keeps no exceptions, since the collector would pause the client to copy them. */
+    private static long putAtOnce(final QuorateClient client, final String prefix, final int count) {
+        final List<CompletableFuture<Boolean>> puts = IntStream.range(0, count)
+                .mapToObj(i -> client.async().put(prefix + i, "v").handle((result, failure) -> {
+                    if (failure != null) {
+                        assertEquals(Outcome.NOT_APPLIED, ((QuorateException) failure).outcome(), failure::getMessage);
+                    }
+                    return failure == null;
+                }))
+                .toList();
+        return puts.stream().filter(CompletableFuture::join).count();
     }
 
     private static void callDuringPause(final String url, final Executable pause, final Executable resume)
