@@ -20,11 +20,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -142,6 +144,9 @@ class CacheDifferentialTest {
         INVALIDATE
     }
 
+    /** The calls whose miss waits for a put. */
+    private static final Set<Call> LOOKUPS = Set.of(Call.GET, Call.GET_TYPED, Call.RETRIEVE);
+
     @BeforeAll
     static void start(@TempDir final Path folder) throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
@@ -175,6 +180,7 @@ class CacheDifferentialTest {
         final Cache redis = onRedis("random");
         final List<Cache> ours =
                 List.of(Caches.remote(client, "remote"), Caches.local(client, "local", Duration.ofHours(1)));
+        final Set<Object> missed = new HashSet<>();
         for (int sequence = 0; sequence < SEQUENCES; sequence++) {
             for (int step = 0; step < STEPS; step++) {
                 final Call call = Call.values()[random.nextInt(Call.values().length)];
@@ -188,7 +194,30 @@ class CacheDifferentialTest {
                             "seed %d, step %d.%d: %s %s of %s"
                                     .formatted(seed, sequence, step, cache.getName(), call, key));
                 }
+                if (call == Call.PUT) {
+                    missed.remove(key);
+                } else if (LOOKUPS.contains(call) && expected.equals("null") && !missed.add(key)) {
+                    // Two puts would pass for the loads of the two misses, which the next test covers. An evict ends
+                    // both misses.
+                    Stream.concat(Stream.of(redis), ours.stream()).forEach(cache -> cache.evict(key));
+                    missed.remove(key);
+                }
             }
+        }
+    }
+
+    @Test
+    void shouldKeepNeitherValueWhenTwoDirectPutsFollowTwoMisses() {
+        for (final Cache cache :
+                List.of(Caches.remote(client, "twice"), Caches.local(client, "twice locally", Duration.ofHours(1)))) {
+            assertNull(cache.retrieve("k").join());
+            assertNull(cache.retrieve("k").join());
+
+            cache.put("k", "first");
+            assertEquals("first", cache.get("k", String.class));
+            cache.put("k", "second");
+
+            assertNull(cache.get("k"));
         }
     }
 
