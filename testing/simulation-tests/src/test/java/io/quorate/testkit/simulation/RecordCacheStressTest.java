@@ -57,6 +57,8 @@ import org.junit.jupiter.api.Test;
 /** Races reads, writes, drops and evictions on a real store, whose cache and filter of names must never differ from its database. */
 @Tag("slow")
 final class RecordCacheStressTest {
+    static final String NODE_FAILURE = "the node has failed a request: ";
+
     private static final NodeConfig CONFIG = NodeConfig.of("a:1", List.of(NodeDescriptor.of("a:1")));
     private static final int HOT_KEYS = 4;
     private static final int STEPS = 2_000;
@@ -569,7 +571,7 @@ final class RecordCacheStressTest {
 
             @Override
             public void onFailure(final NodeReply reply, final int fate, final int code, final String detail) {
-                answer.completeExceptionally(new IllegalStateException(detail));
+                answer.completeExceptionally(new IllegalStateException(NODE_FAILURE + detail));
             }
         };
     }

@@ -18,7 +18,7 @@ record SourceBug(String name, Check check, List<Edit> edits) {
     /** Names its method, because that has to be loaded anew with the planted classes. */
     record Check(Class<?> owner, String method, OptionalLong seed, boolean countsExceptions) {
 
-        /** For a bug that overwrites other data. The product may trip over that before an assertion sees it. */
+        /** For a bug that overwrites other data. A node may fail over that, or a damaged length may be used, before an assertion sees it. */
         Check orCrash() {
             return new Check(owner, method, seed, true);
         }
@@ -62,10 +62,16 @@ record SourceBug(String name, Check check, List<Edit> edits) {
             method.invoke(constructor.newInstance(), arguments);
             return null;
         } catch (final InvocationTargetException e) {
-            if (!(e.getCause() instanceof AssertionError) && !check.countsExceptions()) {
+            if (!(e.getCause() instanceof AssertionError) && !(check.countsExceptions() && isCrash(e))) {
                 throw e;
             }
             return String.valueOf(e.getCause().getMessage());
         }
+    }
+
+    private static boolean isCrash(final Throwable error) {
+        return error instanceof IndexOutOfBoundsException
+                || String.valueOf(error.getMessage()).startsWith(RecordCacheStressTest.NODE_FAILURE)
+                || (error.getCause() != null && isCrash(error.getCause()));
     }
 }
