@@ -3,6 +3,7 @@ package io.quorate;
 import io.quorate.call.internal.CallFuture;
 import io.quorate.call.internal.CheckingCodec;
 import io.quorate.call.internal.CheckingCodec.Encoded;
+import io.quorate.call.internal.MapCoding;
 import io.quorate.call.internal.Values;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.Outcome;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the prefix of its keys, without the separator
  * @param codec for its values
  */
-record MapFormat<V>(String name, Codec<V> codec) {
+record MapFormat<V>(String name, Codec<V> codec) implements MapCoding<V> {
 
     private static final char SEPARATOR = '/';
 
@@ -39,7 +40,8 @@ record MapFormat<V>(String name, Codec<V> codec) {
         }
     }
 
-    byte[] key(final String key) {
+    @Override
+    public byte[] key(final String key) {
         return Values.encode("key", name + SEPARATOR + Objects.requireNonNull(key, "key"));
     }
 
@@ -47,14 +49,19 @@ record MapFormat<V>(String name, Codec<V> codec) {
         return key("");
     }
 
-    /** Null for a key that is no text, which no call of a map can have written, or can name. */
+    @Override
+    public @Nullable String textOf(final byte[] wholeKey) {
+        final String whole = new String(wholeKey, StandardCharsets.UTF_8);
+        return Arrays.equals(wholeKey, whole.getBytes(StandardCharsets.UTF_8))
+                ? whole.substring(name.length() + 1)
+                : null;
+    }
+
+    /** Null for a key that is no text. */
     @Nullable
     MapEntry<V> entryOf(final FoundKey found) {
-        final String whole = new String(found.key(), StandardCharsets.UTF_8);
-        if (!Arrays.equals(found.key(), whole.getBytes(StandardCharsets.UTF_8))) {
-            return null;
-        }
-        return entryOf(whole.substring(name.length() + 1), found.value(), found.version(), found.expiresAt());
+        final String key = textOf(found.key());
+        return key == null ? null : entryOf(key, found.value(), found.version(), found.expiresAt());
     }
 
     Optional<MapEntry<V>> entryOf(final String key, final GetResult result) {
@@ -101,8 +108,9 @@ record MapFormat<V>(String name, Codec<V> codec) {
     }
 
     /** For a write that returns what it has stored: failing to decode that afterwards would report an applied write as not applied. */
+    @Override
     @SuppressWarnings("unchecked") // a codec checks its own values
-    Encoded<V> encodeUpdate(final String key, final byte @Nullable [] stored, final V value) {
+    public Encoded<V> encodeUpdate(final String key, final byte @Nullable [] stored, final V value) {
         if (codec instanceof CheckingCodec<?> checking) {
             return ((CheckingCodec<V>) checking).encodeChecked(stored, value);
         }
@@ -119,8 +127,8 @@ record MapFormat<V>(String name, Codec<V> codec) {
         }
     }
 
-    /** The value of a key that has these bytes; empty if it has none. */
-    Optional<V> decode(final String key, final byte @Nullable [] bytes, final @Nullable Version version) {
+    @Override
+    public Optional<V> decode(final String key, final byte @Nullable [] bytes, final @Nullable Version version) {
         if (bytes == null) {
             return Optional.empty();
         }

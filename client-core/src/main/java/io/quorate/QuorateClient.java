@@ -83,7 +83,7 @@ public final class QuorateClient implements AutoCloseable {
     private final AtomicKeys atomic;
 
     static {
-        ClientAccess.provide(client -> ((QuorateClient) client).calls);
+        ClientAccess.provide(client -> ((QuorateClient) client).calls, map -> ((AtomicKeyMap<?>) map).format());
         PrefixDeletion.provide((keys, prefix, onFull) -> keys instanceof AtomicKeys view
                 ? view.deletion(prefix, onFull)
                 : ((QuorateClient) keys).deletion(prefix, onFull));

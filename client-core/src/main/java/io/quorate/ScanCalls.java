@@ -109,7 +109,8 @@ record ScanCalls(Calls calls, int kind, CallOptions usual) {
     private static <E> List<E> entriesOf(final Walk.Step step, final Function<FoundKey, @Nullable E> convert) {
         final List<E> entries = new ArrayList<>(step.keys().size());
         for (final FoundKey found : step.keys()) {
-            final E entry = convert.apply(found);
+            // A job that rewrites or deletes the cell of a transactional key would destroy commits.
+            final E entry = found.isCell() ? null : convert.apply(found);
             if (entry != null) {
                 entries.add(entry);
             }

@@ -164,5 +164,23 @@ public enum Counter {
      *
      * @since 0.8.0
      */
-    LIMITER_REFUSED
+    LIMITER_REFUSED,
+    /**
+     * Transactions that committed, or only read and were confirmed.
+     *
+     * @since 0.11.0
+     */
+    TRANSACTION_COMMITS,
+    /**
+     * Attempts of transactions that lost to another transaction.
+     *
+     * @since 0.11.0
+     */
+    TRANSACTION_RETRIES,
+    /**
+     * Transactions that ended with an exception, of their function or of the client.
+     *
+     * @since 0.11.0
+     */
+    TRANSACTION_ABORTS
 }

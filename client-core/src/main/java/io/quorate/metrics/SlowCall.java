@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind of operation
  * @param operation its own name, such as {@code increment} or {@code getAll}
- * @param key its key as text, escaped and truncated; for a batch, its slowest key, or null if none was slow; for a page of a scan, its prefix
+ * @param key its key as text, escaped and truncated; for a batch, its slowest key, or null if none was slow; for a page of a scan, its prefix; for a transaction, its lowest key
  * @param showsKey whether its text, and so logs, spans and recordings, may show the key
- * @param keyCount the keys of a batch; otherwise 1
+ * @param keyCount the keys of a batch or a transaction; otherwise 1
  * @param latencyNs the time that the call took
  * @param hasFailed whether it ended with an error
  * @param parts what it waited for, the longest first; never empty

@@ -98,7 +98,8 @@ public final class Values {
         } catch (final Exception e) {
             // A codec in Kotlin throws checked exceptions too.
             throw new UndecodableValueException(
-                    "the value of key \"" + KeyText.of(key.get()) + "\", version " + version + ", " + bytes.length
+                    "the value of key \"" + KeyText.of(key.get()) + "\", "
+                            + (version == null ? "" : "version " + version + ", ") + bytes.length
                             + " bytes, cannot be decoded: use the codec that wrote it, or put or delete the key",
                     new String(key.get(), StandardCharsets.UTF_8),
                     new ErrorDetails(Outcome.NOT_APPLIED, version, false, List.of(), RedactedException.of(e)));

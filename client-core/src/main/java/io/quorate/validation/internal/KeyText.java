@@ -1,6 +1,7 @@
 package io.quorate.validation.internal;
 
 import io.quorate.ring.KeyHash;
+import io.quorate.ring.internal.CellNames;
 import java.util.HexFormat;
 import java.util.Objects;
 
@@ -12,7 +13,7 @@ import java.util.Objects;
  * {@code user/42...(300 bytes, #9f86d081)}.
  *
  * <p>The end of a key is often a secret, such as a session ID, and messages end up in logs. So {@link #of} shows at most {@value #MAX_TAIL_BYTES} bytes
- * behind the last {@code /} or {@code :}.
+ * behind the last {@code /} or {@code :}. The cell of a transactional key shows as that key.
  *
  * <p><b>Threads.</b> Thread-safe; pure functions. <b>Allocation.</b> One string; for the cold path.
  */
@@ -48,16 +49,17 @@ public final class KeyText {
      */
     public static String of(final byte[] bytes, final int offset, final int length) {
         Objects.checkFromIndexSize(offset, length, bytes.length);
-        int tailAt = offset + length;
+        final int shown = CellNames.keyLength(bytes, offset, length);
+        int tailAt = offset + shown;
         while (tailAt > offset && bytes[tailAt - 1] != '/' && bytes[tailAt - 1] != ':') {
             tailAt--;
         }
-        return format(bytes, offset, length, tailAt + MAX_TAIL_BYTES);
+        return format(bytes, offset, shown, tailAt + MAX_TAIL_BYTES);
     }
 
     /** Formats a key for somebody who has asked for it, or has typed it. */
     public static String withItsEnd(final byte[] bytes) {
-        return format(bytes, 0, bytes.length, bytes.length);
+        return format(bytes, 0, CellNames.keyLength(bytes, 0, bytes.length), bytes.length);
     }
 
     private static String format(final byte[] bytes, final int offset, final int length, final int hiddenFrom) {

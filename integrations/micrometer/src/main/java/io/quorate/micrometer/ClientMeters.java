@@ -124,6 +124,7 @@ final class ClientMeters {
         return counter == Counter.RETRIES
                 || counter == Counter.NOT_SENT
                 || counter.name().startsWith("LIMITER_")
+                || counter.name().startsWith("TRANSACTION_")
                 || tagsOf(counter).iterator().hasNext();
     }
 

@@ -123,6 +123,10 @@ public final class AtomicEngine {
         return Objects.requireNonNull(limiters.get());
     }
 
+    public KeyValuePolicy policy() {
+        return policy;
+    }
+
     public IdleBlocks idleBlocks() {
         return idleBlocks;
     }

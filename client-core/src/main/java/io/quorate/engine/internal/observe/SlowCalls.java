@@ -70,6 +70,10 @@ public final class SlowCalls {
         return latencyNs >= thresholdNs && wants(latencyNs, null, false);
     }
 
+    public boolean showsKeys() {
+        return showsKeys;
+    }
+
     public void tellListener(final SlowCall account) {
         listener.onSlowCall(account);
     }
