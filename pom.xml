@@ -57,6 +57,7 @@
     <module>integrations/opentelemetry</module>
     <module>integrations/jackson</module>
     <module>integrations/near-cache</module>
+    <module>integrations/transactions</module>
     <module>integrations/shedlock</module>
     <module>integrations/spring-boot-starter</module>
     <module>integrations/spring-serializer</module>
@@ -351,6 +352,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-near-cache</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-transactions</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -29,6 +29,10 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-direct</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-transactions</artifactId>
+    </dependency>
     <!-- Whether there is Micrometer, and which, is up to the application. -->
     <dependency>
       <groupId>io.quorate</groupId>

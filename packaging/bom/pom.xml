@@ -160,6 +160,11 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>quorate-transactions</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>quorate-junit</artifactId>
         <version>${project.version}</version>
       </dependency>

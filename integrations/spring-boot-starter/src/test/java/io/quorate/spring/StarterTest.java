@@ -10,6 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.test.simple.SimpleSpan;
 import io.micrometer.tracing.test.simple.SimpleTracer;
+import io.quorate.Codec;
 import io.quorate.QuorateClient;
 import io.quorate.engine.Replication;
 import io.quorate.error.ClientClosedException;
@@ -21,6 +22,8 @@ import io.quorate.quorum.Consistency;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.internal.Poll;
+import io.quorate.transactions.TransactionalMap;
+import io.quorate.transactions.Transactions;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -69,6 +72,17 @@ class StarterTest {
                     AutoConfigurations.of(QuorateAutoConfiguration.class, QuorateMonitoringAutoConfiguration.class));
     private final ApplicationContextRunner runner = anyBoot.withClassLoader(new FilteredClassLoader(HEALTH_4));
     private final ApplicationContextRunner embedded = runner.withPropertyValues("quorate.url=quorate+embedded://");
+
+    @Test
+    void shouldOfferTransactionsWhenThereIsAClient() {
+        embedded.withConfiguration(AutoConfigurations.of(QuorateTransactionsAutoConfiguration.class))
+                .run(context -> {
+                    final Transactions store = context.getBean(Transactions.class);
+                    final TransactionalMap<Long> coins = store.map("coins", Codec.LONG);
+                    store.execute(tx -> tx.put(coins, "ada", 5L));
+                    assertEquals(5, coins.get("ada").orElseThrow());
+                });
+    }
 
     @Test
     void shouldStoreTextAndCloseTheClientWhenThereIsOnlyAUrl() {
@@ -267,7 +281,7 @@ class StarterTest {
     void shouldPublishFewSeriesWhenNoMoreAreAskedFor() {
         embedded.run(context -> {
             final List<String> series = seriesOf(context);
-            assertEquals(74, series.size(), series.toString());
+            assertEquals(77, series.size(), series.toString());
             assertTrue(series.contains("quorate_client_operations_total{operation=\"put\"} 1.0"), series.toString());
         });
         embedded.withPropertyValues("quorate.metrics=all")
