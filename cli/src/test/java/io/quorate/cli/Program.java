@@ -131,11 +131,11 @@ public final class Program implements AutoCloseable {
         return new Cli.Result(process.exitValue(), out(), err());
     }
 
-    String out() throws IOException {
+    public String out() throws IOException {
         return Files.readString(out, StandardCharsets.UTF_8);
     }
 
-    String err() throws IOException {
+    public String err() throws IOException {
         return Files.readString(err, StandardCharsets.UTF_8);
     }
 

@@ -11,7 +11,6 @@ import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.ring.KeyHash;
 import io.quorate.scan.internal.TokenSpan;
-import io.quorate.transport.internal.fields.PageTerms;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -31,7 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "export",
         description =
-                "Writes plain and atomic keys with their values to standard output, as JSON Lines. With --backup it needs no cluster and no --target.",
+                "Writes plain, atomic and transactional keys with their values to standard output, as JSON Lines. With --backup it needs no cluster and no --target.",
         footer = {
             "",
             "Examples:",
@@ -62,6 +61,7 @@ public final class ExportCommand extends ListingCommand {
 
     private long count;
     private long atomicCount;
+    private long transactionalCount;
     private long leaseCount;
     private long expiredCount;
 
@@ -79,20 +79,20 @@ public final class ExportCommand extends ListingCommand {
                 if (resume == null) {
                     out.line(ItemJson.header());
                 }
-                listing(client, prefix)
-                        .run(
-                                PageTerms.PLAIN | PageTerms.ATOMIC | PageTerms.VALUES,
-                                span,
-                                item -> write(item, out),
-                                left -> {
-                                    // The place must not be ahead of the output.
-                                    out.flush();
-                                    return adviceAt(left, mark);
-                                });
+                listing(client, prefix).runAll(span, item -> write(item, out), left -> {
+                    // The place must not be ahead of the output.
+                    out.flush();
+                    return adviceAt(left, mark);
+                });
             }
         }
         out.line(ItemJson.trailer(earlierCount + count));
-        return "exported " + Numbers.counted(count - atomicCount, "plain key") + " and "
+        if (transactionalCount > 0) {
+            pace.say("this is no snapshot: of a transaction that ran meanwhile, it may have only some writes");
+        }
+        return "exported " + Numbers.counted(count - atomicCount - transactionalCount, "plain key")
+                + (transactionalCount == 0 ? "" : ", " + Numbers.counted(transactionalCount, "transactional key"))
+                + " and "
                 + Numbers.counted(atomicCount, "atomic key")
                 + (leaseCount == 0
                         ? ""
@@ -179,9 +179,11 @@ public final class ExportCommand extends ListingCommand {
             });
             return isFound.get();
         });
+        final BackupCells cells = new BackupCells();
         backups.run(hashes, pace::say, () -> out.line(ItemJson.header()), record -> {
             pace.step();
-            final Item item = Item.of(record);
+            final Item stored = Item.of(record);
+            final Item item = stored != null && stored.kind() == Item.Kind.TRANSACTIONAL ? cells.take(stored) : stored;
             if (item == null || item.isQueue() || !Listing.hasPrefix(item.key(), prefix)) {
                 return;
             }
@@ -191,12 +193,15 @@ public final class ExportCommand extends ListingCommand {
                 write(item, out);
             }
         });
+        cells.rest().stream()
+                .filter(item -> Listing.hasPrefix(item.key(), prefix))
+                .forEach(item -> write(item, out));
         if (atomicCount > 0) {
             pace.say(
                     "an import creates the atomic keys that are absent, so a deleted session or token returns. With --overwrite it takes"
                             + " them only with " + Importer.REWIND
                             + ", and then a counter hands out its numbers a second time."
-                            + " To leave them out, pass the file through jq -c 'select((.key or .keyBase64) and (.atomic | not))'");
+                            + " To leave them out, pass the file through jq -c 'select((.key or .keyBase64) and ((.atomic or .transactional) | not))'");
         }
     }
 
@@ -207,6 +212,7 @@ public final class ExportCommand extends ListingCommand {
             out.line(ItemJson.forExport(item));
             count++;
             atomicCount += item.kind() == Item.Kind.ATOMIC ? 1 : 0;
+            transactionalCount += item.kind() == Item.Kind.TRANSACTIONAL ? 1 : 0;
         }
     }
 }

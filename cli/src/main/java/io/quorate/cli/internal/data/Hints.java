@@ -2,6 +2,7 @@ package io.quorate.cli.internal.data;
 
 import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
+import io.quorate.ring.internal.CellNames;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,11 +41,14 @@ public final class Hints {
         }
     }
 
-    /** {@return a remark if the other key space has a key of this name} Throws if too few replicas answer. */
+    /** {@return a remark if another key space has a key of this name} Throws if too few replicas answer. */
     public static Optional<String> onOtherKind(
             final QuorateClient client, final Item.Kind kind, final byte[] key, final String command) {
-        if (!has(client, kind.other(), key)) {
-            return Optional.empty();
+        if (!has(client, kind == Item.Kind.PLAIN ? Item.Kind.ATOMIC : Item.Kind.PLAIN, key)) {
+            return has(client, Item.Kind.TRANSACTIONAL, key)
+                    ? Optional.of(
+                            "only a transactional key has this name: 'quorate export KEY' shows it, and a transaction changes it")
+                    : Optional.empty();
         }
         final String ofAtomicKeys = command.equals("watch") ? "watch --atomic" : "atomic " + command;
         return Optional.of(
@@ -73,8 +77,11 @@ public final class Hints {
     /** False also if it can never be read: a user may have access to only one key space, and old servers have only one. */
     static CompletableFuture<Boolean> exists(final QuorateClient client, final Item.Kind kind, final byte[] key) {
         try {
-            final CompletableFuture<Boolean> found = kind == Item.Kind.ATOMIC
-                    ? client.atomic().async().get(key).thenApply(value -> isUsers(Item.of(key, value)))
+            final CompletableFuture<Boolean> found = kind != Item.Kind.PLAIN
+                    ? client.atomic()
+                            .async()
+                            .get(kind == Item.Kind.ATOMIC ? key : CellNames.cellOf(key))
+                            .thenApply(value -> isUsers(Item.of(key, value)))
                     : client.async().get(key).thenApply(value -> isUsers(Item.of(key, value)));
             return found.exceptionally(error -> {
                 if (error.getCause() instanceof QuorateException cause && cause.retryable()) {

@@ -57,7 +57,7 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(
             names = Importer.REWIND,
             description =
-                    "With --overwrite, also write atomic keys: a counter then hands out its numbers a second time, and a deleted"
+                    "With --overwrite, also write atomic and transactional keys: a counter then hands out its numbers a second time, and a deleted"
                             + " session or token returns. Without it, --overwrite leaves them out, and exits with 1.")
     private boolean rewindsAtomicKeys;
 

@@ -3,9 +3,11 @@ package io.quorate.cli.internal.data;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
+import io.quorate.error.ValidationException;
 import io.quorate.load.internal.file.Compression;
 import io.quorate.load.internal.file.Lines;
 import io.quorate.load.internal.file.SavedText;
+import io.quorate.transactions.internal.Limits;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.validation.internal.KeyText;
 import java.io.IOException;
@@ -27,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the keys of an export, of several in a row, or of a file that a user has written. Every error names the line. */
 final class ImportFile {
-    private static final Set<String> FIELDS =
-            Set.of("key", "keyBase64", "value", "valueBase64", "atomic", "expires", "written", "version");
+    private static final Set<String> FIELDS = Set.of(
+            "key", "keyBase64", "value", "valueBase64", "atomic", "transactional", "expires", "written", "version");
     private static final Instant TOO_LATE = Instant.parse("3000-01-01T00:00:00Z");
     private static final String PARTS =
             "export again; to import a part on purpose, pass it through jq -c 'select(.key or .keyBase64)'";
@@ -172,24 +174,51 @@ final class ImportFile {
         for (final String field : fields.keySet()) {
             if (!FIELDS.contains(field)) {
                 throw bad("the field " + shown(field)
-                        + " is unknown: use key or keyBase64, value or valueBase64, atomic and expires");
+                        + " is unknown: use key or keyBase64, value or valueBase64, atomic, transactional and expires");
             }
         }
         final byte[] key = bytesOf(fields, "key");
         final byte[] value = bytesOf(fields, "value");
         check(policy.validateKey(key, 0, key.length), key.length > policy.maxKeyBytes(), "max-key-bytes");
         check(policy.validateValue(value, 0, value.length), value.length > policy.maxValueBytes(), "max-value-bytes");
-        final Item.Kind kind =
-                switch (fields.getOrDefault("atomic", "false")) {
-                    case "true" -> Item.Kind.ATOMIC;
-                    case "false" -> Item.Kind.PLAIN;
-                    default -> throw bad("atomic is " + shown(fields.get("atomic")) + ": write true or false");
-                };
+        final Item.Kind kind = kindOf(fields);
+        if (kind == Item.Kind.TRANSACTIONAL) {
+            checkTransactional(key, value);
+        }
         final String expires = fields.get("expires");
-        if (expires != null && kind == Item.Kind.PLAIN) {
-            throw bad("only atomic keys expire: add \"atomic\":true, or remove expires");
+        if (expires != null && kind != Item.Kind.ATOMIC) {
+            throw bad("only atomic keys expire: " + (kind == Item.Kind.PLAIN ? "add \"atomic\":true, or " : "")
+                    + "remove expires");
         }
         return new Item(kind, key, value, null, expires == null ? null : timeOf(expires));
+    }
+
+    private Item.Kind kindOf(final Map<String, String> fields) throws IOException {
+        final boolean isAtomic = flagOf(fields, "atomic");
+        if (!flagOf(fields, "transactional")) {
+            return isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN;
+        }
+        if (isAtomic) {
+            throw bad("a key is atomic or transactional: remove one of the two");
+        }
+        return Item.Kind.TRANSACTIONAL;
+    }
+
+    private boolean flagOf(final Map<String, String> fields, final String field) throws IOException {
+        return switch (fields.getOrDefault(field, "false")) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw bad(field + " is " + shown(fields.get(field)) + ": write true or false");
+        };
+    }
+
+    private void checkTransactional(final byte[] key, final byte[] value) throws IOException {
+        final Limits limits = new Limits(policy);
+        try {
+            limits.checkValue(limits.keyOf(key), value);
+        } catch (final ValidationException e) {
+            throw bad(String.valueOf(e.getMessage()));
+        }
     }
 
     private void check(final @Nullable String problem, final boolean isTooLong, final String limit) throws IOException {

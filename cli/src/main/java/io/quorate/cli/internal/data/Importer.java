@@ -57,6 +57,7 @@ final class Importer {
     private final Batcher<byte[], GetResult> gets;
     private final Batcher<Item, PutResult> puts;
     private final BulkCalls atomicWrites;
+    private final TransactionalWrites transactions;
     private final Pipeline writes = new Pipeline(IN_FLIGHT);
     private final Set<ByteBuffer> keysInFlight = new HashSet<>();
     private final Map<Effect, Long> counts = new EnumMap<>(Effect.class);
@@ -78,6 +79,7 @@ final class Importer {
         final Duration longTimeout = Collections.max(List.of(timeout, SHORTEST_TIMEOUT));
         this.options = CallOptions.DEFAULT.withWantPrevious(false).withTimeoutPerKey(longTimeout);
         this.atomicWrites = new BulkCalls(ClientAccess.callsOf(client), longTimeout.toNanos());
+        this.transactions = new TransactionalWrites(client);
         this.overwrites = overwrites;
         this.clusterAheadMs = medianOffsetMs(client);
         this.rewindsAtomicKeys = rewindsAtomicKeys;
@@ -105,7 +107,7 @@ final class Importer {
         }
         final int bytes = Math.max(item.value().length, replyBytes.updateAndGet(last -> last - last / DECAY));
         bytesInFlight += bytes;
-        writes.start(() -> item.kind() == Item.Kind.ATOMIC ? writeAtomic(item) : writePlain(item), effect -> {
+        writes.start(() -> write(item), effect -> {
             keysInFlight.remove(key);
             bytesInFlight -= bytes;
             counts.merge(effect, 1L, Long::sum);
@@ -115,6 +117,26 @@ final class Importer {
 
     void finish() {
         writes.finishAll();
+    }
+
+    private CompletableFuture<Effect> write(final Item item) {
+        return switch (item.kind()) {
+            case PLAIN -> writePlain(item);
+            case ATOMIC -> writeAtomic(item);
+            case TRANSACTIONAL -> writeTransactional(item);
+        };
+    }
+
+    /** As with atomic keys, an overwrite would take a balance back, or a deleted record would return. */
+    private CompletableFuture<Effect> writeTransactional(final Item item) {
+        if (overwrites && !rewindsAtomicKeys) {
+            return CompletableFuture.completedFuture(Effect.LEFT_OUT);
+        }
+        return atomicWrites
+                .write(
+                        (long) item.key().length + item.value().length,
+                        () -> transactions.writeIf(item.key(), item.value(), stored -> overwrites || stored == null))
+                .thenApply(result -> result.isWritten() ? Effect.WRITTEN : compare(item, result.before()));
     }
 
     private CompletableFuture<Effect> writePlain(final Item item) {
@@ -150,7 +172,7 @@ final class Importer {
         if (leftOutCount != null) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "all plain keys are imported, but " + Numbers.counted(leftOutCount, "atomic key")
+                    "all plain keys are imported, but " + Numbers.counted(leftOutCount, "atomic or transactional key")
                             + " stayed unchanged, so that no counter goes back and no deleted token returns; if you want that to happen, add "
                             + REWIND);
         }

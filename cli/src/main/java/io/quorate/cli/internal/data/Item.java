@@ -10,6 +10,7 @@ import io.quorate.node.internal.message.PeerEntry;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Envelope;
 import io.quorate.ring.internal.AtomicNames;
+import io.quorate.ring.internal.CellNames;
 import io.quorate.scan.internal.FoundKey;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.internal.fields.PageTerms;
@@ -17,6 +18,7 @@ import io.quorate.validation.internal.KeyText;
 import io.quorate.version.Version;
 import io.quorate.version.internal.HybridLogicalClock;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -49,28 +51,38 @@ public record Item(
     static Item of(final FoundKey found) {
         final byte[] value = Objects.requireNonNullElse(found.value(), new byte[0]);
         return new Item(
-                found.isAtomic() ? Kind.ATOMIC : Kind.PLAIN,
-                found.key(),
+                Kind.of(found),
+                found.isCell() ? CellNames.keyOf(found.key()) : found.key(),
                 value,
                 found.valueLength(),
                 found.version(),
                 found.expiresAt());
     }
 
-    /** A plain and an atomic key with the same name are different keys. */
+    /** Keys of different kinds are different keys, even with the same name. */
     public enum Kind {
         /** Of {@code client.get}. */
         PLAIN,
         /** Of {@code client.atomic().get}. */
-        ATOMIC;
+        ATOMIC,
+        /** Of a transactional map. */
+        TRANSACTIONAL;
 
-        Kind other() {
-            return this == PLAIN ? ATOMIC : PLAIN;
+        static Kind of(final FoundKey found) {
+            if (found.isCell()) {
+                return TRANSACTIONAL;
+            }
+            return found.isAtomic() ? ATOMIC : PLAIN;
         }
 
-        /** What a listing asks for. Only its value tells whether an atomic key is a lease. */
+        /** Which records a listing asks for. */
         int wants() {
-            return this == PLAIN ? PageTerms.PLAIN : PageTerms.ATOMIC | PageTerms.VALUES;
+            return this == PLAIN ? PageTerms.PLAIN : PageTerms.ATOMIC;
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 
@@ -86,7 +98,7 @@ public record Item(
         return value == null ? null : new Item(Kind.ATOMIC, key, value, found.version(), found.expiresAt());
     }
 
-    /** The key of a stored record, whose value may have expired; null if it has none. */
+    /** The key of a stored record, whose value may have expired; null if it has none. The value of a transactional key is its whole cell. */
     static @Nullable Item of(final PeerEntry record) {
         if (record.tombstone()) {
             return null;
@@ -103,11 +115,12 @@ public record Item(
                             + " has an unknown format: use the release that wrote it");
         }
         final Entry entry = state.entry();
+        final byte[] key = AtomicNames.keyOf(record.key());
         return entry == null
                 ? null
                 : new Item(
-                        Kind.ATOMIC,
-                        AtomicNames.keyOf(record.key()),
+                        CellNames.isCell(key) ? Kind.TRANSACTIONAL : Kind.ATOMIC,
+                        CellNames.keyOf(key),
                         entry.value(),
                         entry.version(),
                         entry.expiresAtMs() == AtomicStates.NEVER ? null : Instant.ofEpochMilli(entry.expiresAtMs()));

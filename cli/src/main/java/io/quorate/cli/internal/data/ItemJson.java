@@ -56,8 +56,8 @@ public final class ItemJson {
     }
 
     private static JsonObject withKind(final JsonObject line, final Item item) {
-        if (item.kind() == Item.Kind.ATOMIC) {
-            line.addProperty("atomic", true);
+        if (item.kind() != Item.Kind.PLAIN) {
+            line.addProperty(item.kind().toString(), true);
         }
         if (item.expires() != null) {
             line.addProperty("expires", item.expires().toString());

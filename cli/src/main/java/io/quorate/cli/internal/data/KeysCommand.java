@@ -32,6 +32,11 @@ public final class KeysCommand extends ListingCommand {
     private boolean isAtomic;
 
     @Option(
+            names = KindOption.TRANSACTIONAL,
+            description = "List the keys of transactional maps instead of the plain ones.")
+    private boolean isTransactional;
+
+    @Option(
             names = "--long",
             description =
                     "Add the size of the value, the time of writing, the expiry, and a lease's holder and waiters.")
@@ -56,17 +61,19 @@ public final class KeysCommand extends ListingCommand {
     @Override
     String print(final Output out) throws InterruptedException {
         Exclusion.check(spec, "--summary", "--long");
+        final Item.Kind kind = KindOption.of(spec, isAtomic, isTransactional);
         try (QuorateClient client = connect()) {
-            return print(client, out);
+            return print(client, kind, out);
         }
     }
 
-    private String print(final QuorateClient client, final Output out) throws InterruptedException {
+    private String print(final QuorateClient client, final Item.Kind kind, final Output out)
+            throws InterruptedException {
         final byte[] prefix = prefix(client);
         final Summary summary = new Summary(prefix.length);
         final Pipeline queues = new Pipeline(Listing.GETS_IN_FLIGHT);
         final Listing listing = listing(client, prefix);
-        listing.run((isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN).wants(), item -> {
+        listing.run(kind, item -> {
             count++;
             if (isSummary) {
                 summary.add(item);
@@ -85,8 +92,8 @@ public final class KeysCommand extends ListingCommand {
             out.line(isJson ? summary.json() : summary.text());
         }
         final String hint = count == 0 ? listing.hint() : "";
-        return Numbers.counted(count, isAtomic ? "atomic key" : "plain key")
-                + (isAtomic || !hint.isEmpty() ? hint : "; --atomic lists sessions, locks and counters");
+        return Numbers.counted(count, kind + " key")
+                + (kind != Item.Kind.PLAIN || !hint.isEmpty() ? hint : "; --atomic lists sessions, locks and counters");
     }
 
     private static String longLine(final Item item) {

@@ -1,6 +1,7 @@
 package io.quorate.cli.internal.data;
 
 import io.quorate.QuorateClient;
+import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.ClientAccess;
 import io.quorate.cli.support.internal.option.ClientOptions;
 import io.quorate.cli.support.internal.option.OptionNames;
@@ -11,12 +12,17 @@ import io.quorate.scan.internal.FoundKey;
 import io.quorate.scan.internal.ScanQuery;
 import io.quorate.scan.internal.TokenSpan;
 import io.quorate.scan.internal.Walk;
+import io.quorate.transactions.internal.Cells;
+import io.quorate.transactions.internal.SettlingWalk;
 import io.quorate.transport.internal.fields.PageTerms;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -37,9 +43,10 @@ final class Listing {
     private final byte[] prefix;
     private final Pace pace;
     private final Duration timeout;
-    private int kinds;
+    private Item.Kind kind = Item.Kind.PLAIN;
     private TokenSpan left = TokenSpan.ALL;
-    private @Nullable Boolean hasOtherKind;
+    private boolean hasLookedForOthers;
+    private Item.@Nullable Kind otherKind;
 
     Listing(final QuorateClient client, final ClientOptions options, final byte[] prefix, final Pace pace) {
         this.client = client;
@@ -48,21 +55,27 @@ final class Listing {
         this.timeout = Collections.max(List.of(options.timeout(), SHORTEST_PAGE_TIMEOUT));
     }
 
-    /**
-     * Gives each key to the sink.
-     *
-     * @param wants as in {@link PageTerms}
-     */
-    void run(final int wants, final Consumer<Item> sink) throws InterruptedException {
-        run(wants, TokenSpan.ALL, sink, rest -> "run the same command again");
+    /** Gives each key of a kind to the sink. Plain keys come without their values; only its value tells whether another is a lease, or absent. */
+    void run(final Item.Kind wanted, final Consumer<Item> sink) throws InterruptedException {
+        kind = wanted;
+        run(EnumSet.of(wanted), wanted != Item.Kind.PLAIN, TokenSpan.ALL, sink, rest -> "run the same command again");
     }
 
-    /** The same for a part of the ring. The advice after a failure may name what is left of it; that is all of it on Redis. */
-    void run(final int wants, final TokenSpan span, final Consumer<Item> sink, final Function<TokenSpan, String> advice)
+    /** Gives the keys of all kinds in a part of the ring. The advice after a failure may name what is left of it; that is all of it on Redis. */
+    void runAll(final TokenSpan span, final Consumer<Item> sink, final Function<TokenSpan, String> advice)
             throws InterruptedException {
-        kinds = wants & ~PageTerms.VALUES;
+        run(EnumSet.allOf(Item.Kind.class), true, span, sink, advice);
+    }
+
+    private void run(
+            final Set<Item.Kind> kinds,
+            final boolean wantsValues,
+            final TokenSpan span,
+            final Consumer<Item> sink,
+            final Function<TokenSpan, String> advice)
+            throws InterruptedException {
         try {
-            walk(wants, span, found -> {
+            walk(kinds, wantsValues, span, found -> {
                 sink.accept(Item.of(found));
                 return true;
             });
@@ -75,11 +88,15 @@ final class Listing {
     }
 
     /** Goes on while the visitor returns true. */
-    private void walk(final int wants, final TokenSpan span, final Predicate<FoundKey> visitor)
+    private void walk(
+            final Set<Item.Kind> kinds,
+            final boolean wantsValues,
+            final TokenSpan span,
+            final Predicate<FoundKey> visitor)
             throws InterruptedException {
-        final ScanQuery query = new ScanQuery(prefix, wants, timeout.toNanos(), true);
         left = span;
-        try (Walk walk = Walk.start(ClientAccess.callsOf(client), query, span)) {
+        final Predicate<FoundKey> ofKinds = found -> !kinds.contains(Item.Kind.of(found)) || visitor.test(found);
+        try (Walk walk = start(kinds, wantsValues, span)) {
             CompletableFuture<Walk.Step> ahead = walk.next();
             long progressNs = System.nanoTime();
             boolean hasToldOfFailure = false;
@@ -100,7 +117,7 @@ final class Listing {
                     continue;
                 }
                 ahead = step.isLast() ? ahead : walk.next();
-                if (!take(step, visitor) || step.isLast()) {
+                if (!take(step, ofKinds) || step.isLast()) {
                     return;
                 }
                 // A scan of Redis starts over after a failure. If that counted as progress, it could go on for ever.
@@ -110,6 +127,16 @@ final class Listing {
                 }
             }
         }
+    }
+
+    private Walk start(final Set<Item.Kind> kinds, final boolean wantsValues, final TokenSpan span) {
+        final int wants =
+                kinds.stream().mapToInt(Item.Kind::wants).reduce(wantsValues ? PageTerms.VALUES : 0, (a, b) -> a | b);
+        final Calls calls = ClientAccess.callsOf(client);
+        final Walk walk = Walk.start(calls, new ScanQuery(prefix, wants, timeout.toNanos(), true), span);
+        return wantsValues && kinds.contains(Item.Kind.TRANSACTIONAL)
+                ? new SettlingWalk(walk, new Cells(calls), timeout.toNanos())
+                : walk;
     }
 
     private boolean take(final Walk.Step step, final Predicate<FoundKey> visitor) {
@@ -146,7 +173,7 @@ final class Listing {
         return new TypedKey(text).choose(reading -> {
             final AtomicBoolean isFound = new AtomicBoolean();
             new Listing(client, options, reading, pace)
-                    .walk(PageTerms.PLAIN | PageTerms.ATOMIC, TokenSpan.ALL, found -> {
+                    .walk(EnumSet.allOf(Item.Kind.class), false, TokenSpan.ALL, found -> {
                         isFound.set(true);
                         return false;
                     });
@@ -164,29 +191,27 @@ final class Listing {
         return onKind.isEmpty() ? Hints.onPrefix(new String(prefix, StandardCharsets.UTF_8)) : onKind;
     }
 
-    /** After a run for one kind of key. It scans again, up to the first key of the other kind. */
+    /** After a run for one kind of key. It scans again, up to the first key of another kind. */
     boolean hasOtherKind() throws InterruptedException {
-        if (hasOtherKind == null) {
-            hasOtherKind = false;
+        if (!hasLookedForOthers) {
+            hasLookedForOthers = true;
             try {
-                walk(kinds ^ (PageTerms.PLAIN | PageTerms.ATOMIC), TokenSpan.ALL, found -> {
-                    hasOtherKind = true;
+                walk(EnumSet.complementOf(EnumSet.of(kind)), false, TokenSpan.ALL, found -> {
+                    otherKind = Item.Kind.of(found);
                     return false;
                 });
             } catch (final QuorateException e) {
-                pace.say("keys of the other kind were not looked for: " + e.getMessage());
+                pace.say("keys of other kinds were not looked for: " + e.getMessage());
             }
         }
-        return hasOtherKind;
+        return otherKind != null;
     }
 
-    /** Empty unless keys of the other kind have the prefix. */
+    /** Empty unless keys of another kind have the prefix. */
     String hintOnKind() throws InterruptedException {
-        if (hasOtherKind()) {
-            return kinds == PageTerms.PLAIN
-                    ? "; but there are such atomic keys: add --atomic"
-                    : "; but there are such plain keys: leave out --atomic";
-        }
-        return "";
+        return hasOtherKind()
+                ? "; but there are such " + otherKind + " keys: "
+                        + KindOption.advice(kind, Objects.requireNonNull(otherKind))
+                : "";
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.error.QuorateException;
 import io.quorate.scan.internal.PrefixDeletion;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -34,12 +35,21 @@ public final class PrefixDelete {
     @Option(names = "--atomic", description = "With --prefix: the atomic keys instead of the plain ones. Leases stay.")
     private boolean isAtomic;
 
+    @Option(
+            names = KindOption.TRANSACTIONAL,
+            description = "With --prefix: the keys of transactional maps instead, each by a transaction of its own.")
+    private boolean isTransactional;
+
     @Option(names = "--yes", description = "With --prefix: delete the keys.")
     private boolean isConfirmed;
 
     @Mixin
     private Pace pace;
 
+    private final Pipeline transactions = new Pipeline(PrefixDeletion.IN_FLIGHT);
+    private Item.Kind kind = Item.Kind.PLAIN;
+    private long committedCount;
+    private long changedCount;
     private long foundCount;
     private long leaseCount;
 
@@ -48,6 +58,10 @@ public final class PrefixDelete {
         if (prefix == null && isAtomic) {
             throw new UsageError(spec, "--atomic is only for --prefix: for one key, use 'quorate atomic delete'");
         }
+        if (prefix == null && isTransactional) {
+            throw new UsageError(spec, KindOption.TRANSACTIONAL + " is only for --prefix");
+        }
+        kind = KindOption.of(spec, isAtomic, isTransactional);
         if (prefix == null
                 && (isConfirmed || spec.commandLine().getParseResult().hasMatchedOption("--rate"))) {
             throw new UsageError(spec, "--yes and --rate are only for --prefix: leave them out");
@@ -67,7 +81,9 @@ public final class PrefixDelete {
         final Listing listing = new Listing(client, options, start, pace);
         final PrefixDeletion deletion = PrefixDeletion.of(isAtomic ? client.atomic() : client, start, this::tellOfWait);
         try (deletion) {
-            listing.run((isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN).wants(), item -> take(deletion, item));
+            final TransactionalWrites writes = new TransactionalWrites(client);
+            listing.run(kind, item -> take(deletion, writes, item));
+            transactions.finishAll();
             deletion.finish();
         } catch (final CommandFailure | QuorateException e) {
             pace.say("it has stopped early, and can be repeated. So far it " + result(deletion)
@@ -81,16 +97,22 @@ public final class PrefixDelete {
                         + (foundCount + leaseCount == 0 ? listing.hint() : listing.hintOnKind() + next));
         FutureVersions.requireNone(deletion.futureCount());
         HiddenWrites.requireNone(deletion.hiddenCount());
-        return isConfirmed && deletion.deletedCount() == 0 && listing.hasOtherKind() ? ExitCode.FAILED : ExitCode.OK;
+        return isConfirmed && deletedCount(deletion) == 0 && listing.hasOtherKind() ? ExitCode.FAILED : ExitCode.OK;
     }
 
-    private void take(final PrefixDeletion deletion, final Item item) {
+    private void take(final PrefixDeletion deletion, final TransactionalWrites writes, final Item item) {
         if (item.isLease()) {
             leaseCount++;
             return;
         }
         foundCount++;
-        if (isConfirmed) {
+        if (isConfirmed && isTransactional) {
+            transactions.start(
+                    () -> writes.writeIf(item.key(), null, value -> Arrays.equals(value, item.value())), result -> {
+                        committedCount += result.isWritten() ? 1 : 0;
+                        changedCount += result.isWritten() || result.before() == null ? 0 : 1;
+                    });
+        } else if (isConfirmed) {
             deletion.delete(item.key(), Objects.requireNonNull(item.version()), item.size());
         }
     }
@@ -100,11 +122,14 @@ public final class PrefixDelete {
                 + " minutes for them to free the space of deleted keys");
     }
 
+    private long deletedCount(final PrefixDeletion deletion) {
+        return deletion.deletedCount() + committedCount;
+    }
+
     private String result(final PrefixDeletion deletion) {
-        final long keptCount = deletion.keptCount();
+        final long keptCount = deletion.keptCount() + changedCount;
         return (isConfirmed ? "deleted " : "would delete ")
-                + Numbers.counted(
-                        isConfirmed ? deletion.deletedCount() : foundCount, isAtomic ? "atomic key" : "plain key")
+                + Numbers.counted(isConfirmed ? deletedCount(deletion) : foundCount, kind + " key")
                 + (keptCount == 0 ? "" : "; " + Numbers.counted(keptCount, "key") + " kept a newer version")
                 + (leaseCount == 0
                         ? ""

@@ -109,7 +109,7 @@ public final class ShortenTtlCommand implements Callable<Integer> {
                         + ", so that it shortens no key twice");
             }
             new Listing(client, options, Listing.prefixOf(prefix, client, options, pace), pace)
-                    .run(Item.Kind.ATOMIC.wants(), item -> take(client.atomic().async(), item, limit));
+                    .run(Item.Kind.ATOMIC, item -> take(client.atomic().async(), item, limit));
             writes.finishAll();
         }
         spec.commandLine().getOut().println(result());

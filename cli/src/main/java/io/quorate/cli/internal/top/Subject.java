@@ -1,6 +1,7 @@
 package io.quorate.cli.internal.top;
 
 import io.quorate.cli.internal.data.SafeText;
+import io.quorate.ring.internal.CellNames;
 import io.quorate.serving.internal.traffic.TrafficSample.Call;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,8 +22,19 @@ record Subject(String chars, boolean isAtomic, boolean isCut) {
                 new String(call.key(), StandardCharsets.ISO_8859_1), call.use().isAtomic(), call.isKeyCut());
     }
 
+    /** A transactional key has its own name here, not that of its cell. */
     byte[] bytes() {
-        return chars.getBytes(StandardCharsets.ISO_8859_1);
+        final byte[] name = chars.getBytes(StandardCharsets.ISO_8859_1);
+        return isAtomic ? CellNames.keyOf(name) : name;
+    }
+
+    boolean isTransactional() {
+        return isAtomic && CellNames.isCell(chars.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** With a remark unless it is a plain key. */
+    String textWithKind() {
+        return isAtomic && !isTransactional() ? text() + "  (atomic)" : text();
     }
 
     /** Its first prefixes, each of which ends with a slash or a colon. */
@@ -38,6 +50,6 @@ record Subject(String chars, boolean isAtomic, boolean isCut) {
 
     /** Safe for a terminal. */
     String text() {
-        return SafeText.escaped(bytes()) + (isCut ? "..." : "");
+        return SafeText.escaped(bytes()) + (isCut ? "..." : "") + (isTransactional() ? "  (transactional)" : "");
     }
 }

@@ -14,6 +14,7 @@ import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.Terminal;
 import io.quorate.cli.support.internal.program.UsageError;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.internal.CellNames;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -91,6 +92,9 @@ public final class TopCommand implements Callable<Integer> {
     @Option(names = "--key-hex", paramLabel = "DIGITS", description = "The same for a key in hexadecimal.")
     private @Nullable String keyHex;
 
+    @Option(names = "--transactional", description = "With --key or --key-hex: the key is one of a transactional map.")
+    private boolean isTransactional;
+
     @Option(
             names = "--limit",
             paramLabel = "N",
@@ -116,7 +120,8 @@ public final class TopCommand implements Callable<Integer> {
         check();
         final List<NodeDescriptor> seeds = ServerList.parse(spec, "--target", target);
         try (Watchers watchers = new Watchers(
-                new MemberFinder(tls.toNodes(dialTimeout), seeds, "--target", null, dialTimeout), onlyKey)) {
+                new MemberFinder(tls.toNodes(dialTimeout), seeds, "--target", null, dialTimeout),
+                onlyKey != null && isTransactional ? CellNames.cellOf(onlyKey) : onlyKey)) {
             connect(watchers);
             // The first call loads classes on both sides, which would shift the nodes' samples against each other.
             final Round first = watchers.sample(Duration.ZERO).join();
@@ -148,6 +153,9 @@ public final class TopCommand implements Callable<Integer> {
                                             spec.commandLine().getErr().println("quorate: " + remark));
             if (bytes != null && bytes.length == 0) {
                 throw new UsageError(spec, "the key is empty: name one, or leave the option out to see all keys");
+            }
+            if (bytes == null && isTransactional) {
+                throw new UsageError(spec, "--transactional is only for --key: without both, all kinds of keys show");
             }
             return bytes;
         } catch (final IllegalArgumentException e) {

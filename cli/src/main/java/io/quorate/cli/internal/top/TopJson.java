@@ -58,7 +58,10 @@ final class TopJson {
     private JsonObject keyOf(final Usage usage) {
         final JsonObject json = usageOf("key", usage);
         json.addProperty("cut", usage.subject.isCut());
-        json.addProperty("atomic", usage.subject.isAtomic());
+        json.addProperty("atomic", usage.subject.isAtomic() && !usage.subject.isTransactional());
+        if (usage.subject.isTransactional()) {
+            json.addProperty("transactional", true);
+        }
         if (usage.subject.isAtomic()) {
             json.addProperty("rivals", usage.rivalCount());
             addRate(json, "collisions", usage.collisions);

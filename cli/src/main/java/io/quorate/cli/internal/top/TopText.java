@@ -82,7 +82,7 @@ final class TopText {
                                 rate(usage.writes),
                                 size(usage.bytes),
                                 busiestClientOf(usage),
-                                usage.subject.text() + (usage.subject.isAtomic() ? "  (atomic)" : "")))
+                                usage.subject.textWithKind()))
                         .toList());
     }
 

@@ -92,7 +92,8 @@ final class CommandEffectTest {
 
         for (final Path file : List.of(whole, part)) {
             run("put name garbage").expect(0, "");
-            run("import --overwrite " + file).expect(1, "2 atomic keys stayed unchanged.*add --rewind-atomic-keys");
+            run("import --overwrite " + file)
+                    .expect(1, "2 atomic or transactional keys stayed unchanged.*add --rewind-atomic-keys");
             run("get name").expect(0, "Ada");
             run("atomic get token").expect(1, "absent");
             run("atomic get id").expect(0, "100");

@@ -10,6 +10,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.quorate.AsyncAtomicKeys;
 import io.quorate.AsyncQuorateClient;
+import io.quorate.Codec;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.cli.Cli;
@@ -18,6 +19,8 @@ import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.testkit.internal.Ports;
+import io.quorate.transactions.TransactionalMap;
+import io.quorate.transactions.Transactions;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.GrpcWire;
@@ -107,6 +110,23 @@ class TopCommandTest {
 
     private static void assertWithinAFifth(final double truth, final JsonObject row, final String rate) {
         assertEquals(truth, row.get(rate + "PerSecond").getAsDouble(), truth / 5, row::toString);
+    }
+
+    @Test
+    void shouldShowItsOwnNameWhenAKeyIsTransactional() throws InterruptedException {
+        final Transactions store = Transactions.on(client("quorate", "bank", options -> options));
+        final TransactionalMap<Long> coins = store.map("coins", Codec.LONG);
+        pace(() -> {
+            store.execute(tx -> tx.put(coins, "ada", 1L));
+            return List.of();
+        });
+
+        final JsonObject hottest = at(json("--duration", "1s", "--json"), "keysByCalls", 0);
+
+        assertEquals("coins/ada", hottest.get("key").getAsString());
+        assertTrue(hottest.get("transactional").getAsBoolean());
+        top("--duration", "1s").expect(0, "coins/ada  \\(transactional\\)");
+        top("--duration", "1s", "--key", "coins/ada", "--transactional").expect(0, "bank");
     }
 
     @ParameterizedTest
