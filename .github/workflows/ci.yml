@@ -56,8 +56,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [seeds, atomic-seeds, purge-seeds, lent-seeds, write-seeds, batch-seeds, near-seeds, scan-seeds, set-seeds, catch-up-seeds, window-seeds, orders, consistency, atomic, atomic-redis, redis, crashes, atomic-crashes, operator, redis-operator,
-                soak, scale, growth, catch-up, export, turnover, fuzzing, races, callers, cassandra, mutation]
+        suite: [seeds, atomic-seeds, purge-seeds, lent-seeds, write-seeds, batch-seeds, near-seeds, scan-seeds, set-seeds, catch-up-seeds, transactions, window-seeds, orders, consistency, atomic, atomic-redis, redis, crashes, atomic-crashes, transfers, operator,
+                redis-operator, soak, scale, growth, catch-up, export, turnover, fuzzing, races, callers, cassandra, mutation]
     uses: ./.github/workflows/script.yml
     with:
       name: ${{ matrix.suite }}

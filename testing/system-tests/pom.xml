@@ -152,6 +152,11 @@
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
+          <artifactId>quorate-transactions</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
           <artifactId>quorate-junit</artifactId>
           <scope>test</scope>
         </dependency>

@@ -30,7 +30,8 @@ final class PlantedSource {
             "server/storage-node/src/main/java",
             "testing/testkit/src/main/java",
             "integrations/near-cache/src/main/java",
-            "server/storage-rocksdb/src/main/java");
+            "server/storage-rocksdb/src/main/java",
+            "integrations/transactions/src/main/java");
     private static final Map<String, Path> FILES = filesByName();
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 

@@ -58,6 +58,10 @@ final class SeedChecks {
         }
     }
 
+    static void transactions(final long seed) {
+        assertEquals(List.of(), new TransactionSimulation(seed, false).run().violations);
+    }
+
     static void writes(final long seed) {
         assertEquals(List.of(), WriteOrderSimulationTest.run(seed).violations());
     }

@@ -21,6 +21,7 @@ final class SourceBugs {
             Map.entry("recordCache", RecordCacheBugs.ALL),
             Map.entry("scan", ScanBugs.ALL),
             Map.entry("set", SetBugs.ALL),
+            Map.entry("transaction", TransactionBugs.ALL),
             Map.entry("turn", TurnBugs.ALL),
             Map.entry("write", WriteBugs.ALL));
 

@@ -6,20 +6,33 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.AtomicKeys;
+import io.quorate.Codec;
 import io.quorate.KeyEntry;
+import io.quorate.MapEntry;
 import io.quorate.QuorateClient;
+import io.quorate.call.internal.ClientAccess;
 import io.quorate.error.QuorateException;
 import io.quorate.system.NodeServers;
 import io.quorate.system.NodeTransport;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.internal.TestAuthority;
 import io.quorate.testkit.server.internal.TestCertificate;
+import io.quorate.transactions.TransactionalMap;
+import io.quorate.transactions.Transactions;
+import io.quorate.transactions.internal.Cells;
+import io.quorate.transactions.internal.Key;
+import io.quorate.transactions.internal.Run;
+import io.quorate.transactions.internal.Workspace;
 import io.quorate.transport.grpc.GrpcTls;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -86,6 +99,56 @@ final class ReadOnlyClientIT {
             }
             assertTrue(reader.get(prefix + "lasting").found());
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldReadThroughClaimsAndRefuseClearlyWhenATransactionMayNotWrite(final NodeTransport kind) throws Exception {
+        try (QuorateClient writing = connect(kind, "writer.test");
+                QuorateClient reading = connect(kind, "reader.test")) {
+            final Transactions writer = Transactions.on(writing);
+            final Transactions reader = Transactions.on(reading);
+            final TransactionalMap<Long> written = writer.map("coins" + kind, Codec.LONG);
+            final TransactionalMap<Long> coins = reader.map("coins" + kind, Codec.LONG);
+            final List<String> both = List.of("ada", "bob");
+            writer.execute(tx -> both.forEach(key -> tx.put(written, key, 1L)));
+            leaveOpenClaims(
+                    writing,
+                    both.stream()
+                            .map(key -> new Key(("coins" + kind + "/" + key).getBytes(StandardCharsets.UTF_8)))
+                            .toList());
+
+            assertEquals(Optional.of(1L), coins.get("bob"));
+            assertEquals(Map.of("ada", 1L, "bob", 1L), reader.run(tx -> tx.getAll(coins, both)));
+            try (Stream<MapEntry<Long>> all = coins.entries()) {
+                assertEquals(2, all.mapToLong(MapEntry::value).sum());
+            }
+            assertEquals(Optional.empty(), reader.run(tx -> tx.get(coins, "eve")));
+            final QuorateException refusal = assertThrows(
+                    QuorateException.class, () -> reader.run(tx -> tx.getAll(coins, List.of("ada", "fay"))));
+            assertTrue(refusal.getMessage().contains("allow this principal to write it"), refusal::getMessage);
+            assertEquals(Map.of(), writer.run(tx -> tx.getAll(written, List.of("eve", "fay"))));
+            assertFalse(assertThrows(QuorateException.class, () -> reader.execute(tx -> tx.put(coins, "ada", 2L)))
+                    .retryable());
+        }
+    }
+
+    /** A transaction that has lost claims its keys before it runs again, and this one never does. */
+    private static void leaveOpenClaims(final QuorateClient client, final List<Key> keys) {
+        final Cells cells = new Cells(ClientAccess.callsOf(client));
+        final Run loser = new Run(cells, cells.newDeadline());
+        final Workspace work = loser.begin().join();
+        work.read(keys).join();
+        work.write(keys.get(0), null);
+        final byte[] same = work.valueOf(keys.get(1));
+        new Run(cells, cells.newDeadline())
+                .repeat(winner -> {
+                    winner.write(keys.get(1), same);
+                    return CompletableFuture.completedFuture(true);
+                })
+                .join();
+        assertFalse(loser.end(true).join());
+        loser.begin().join();
     }
 
     private static void expire(final AtomicKeys writer, final String key) {

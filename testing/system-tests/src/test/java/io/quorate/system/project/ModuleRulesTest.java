@@ -158,6 +158,10 @@ class ModuleRulesTest {
             join(CORE, "com.github.benmanes.caffeine..", "io.micrometer.core..", "org.jspecify.."));
 
     @ArchTest
+    static final ArchRule TRANSACTIONS_KNOW_ONLY_CORE =
+            onlyKnow(new String[] {"io.quorate.transactions.."}, join(CORE, "org.jspecify.."));
+
+    @ArchTest
     static final ArchRule OPENTELEMETRY_KNOWS_CORE_AND_ITS_API = onlyKnow(
             new String[] {"io.quorate.opentelemetry.."},
             join(CORE, "io.opentelemetry.api..", "io.opentelemetry.context..", "org.jspecify.."));
@@ -602,6 +606,7 @@ class ModuleRulesTest {
                 "io.quorate.redis..",
                 "io.quorate.jackson..",
                 "io.quorate.near..",
+                "io.quorate.transactions..",
                 "io.quorate.micrometer..",
                 "io.quorate.opentelemetry.."));
     }
