@@ -26,7 +26,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Three durable nodes, three etcd members, and their clients. Threads: one. */
-final class Clusters implements AutoCloseable {
+public final class Clusters implements AutoCloseable {
 
     private static final int MEMBERS = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -35,7 +35,8 @@ final class Clusters implements AutoCloseable {
     private @Nullable ServerGroup nodes;
     private @Nullable ServerGroup etcd;
 
-    void start(final Program program) throws IOException, InterruptedException {
+    /** Starts the servers. */
+    public void start(final Program program) throws IOException, InterruptedException {
         if (!EtcdServers.isInstalled()) {
             throw new IOException(EtcdServers.MISSING);
         }
@@ -53,7 +54,8 @@ final class Clusters implements AutoCloseable {
         closers.push(etcd::close);
     }
 
-    ServerGroup nodes() {
+    /** {@return Quorate's nodes} */
+    public ServerGroup nodes() {
         return Objects.requireNonNull(nodes);
     }
 
@@ -79,7 +81,8 @@ final class Clusters implements AutoCloseable {
         return client;
     }
 
-    TargetServer etcdLeader() throws IOException, InterruptedException {
+    /** {@return the member that leads now} */
+    public TargetServer etcdLeader() throws IOException, InterruptedException {
         final long startNs = System.nanoTime();
         for (int i = 0; System.nanoTime() - startNs < TIMEOUT.toNanos(); i = (i + 1) % MEMBERS) {
             final StatusResponse status = status(etcd().member(i));

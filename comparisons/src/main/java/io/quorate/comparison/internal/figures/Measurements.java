@@ -5,6 +5,7 @@ import io.quorate.comparison.internal.atomic.AtomicComparison;
 import io.quorate.comparison.internal.jobs.FleetComparison;
 import io.quorate.comparison.internal.jobs.JobComparison;
 import io.quorate.comparison.internal.jobs.QuorumComparison;
+import io.quorate.comparison.internal.jobs.TransferComparison;
 import io.quorate.comparison.internal.loops.Comparisons;
 import io.quorate.comparison.internal.overload.OverloadComparison;
 import io.quorate.comparison.internal.peers.PauseComparison;
@@ -40,6 +41,7 @@ final class Measurements implements AutoCloseable {
             case WRITES -> new JobComparison(program(), rounds).writes();
             case DISK -> new JobComparison(program(), rounds).onDisk();
             case QUORUMS -> QuorumComparison.measure(program(), rounds, root.resolve(CASSANDRA));
+            case TRANSFERS -> TransferComparison.measure(program(), rounds);
             case FLEET -> FleetComparison.measure(program(), rounds);
             case PAUSES -> new PauseComparison(program(), rounds).measure();
             case OVERLOAD -> OverloadComparison.measure(program(), rounds);

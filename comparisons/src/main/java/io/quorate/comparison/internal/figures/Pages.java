@@ -33,6 +33,7 @@ final class Pages {
             new Block(PERFORMANCE, Part.DISK, JobFigures::onDisk),
             new Block(PERFORMANCE, "cold", Part.DISK, JobFigures::beyondTheCaches),
             new Block(PERFORMANCE, Part.QUORUMS, QuorumTable::of),
+            new Block(PERFORMANCE, Part.TRANSFERS, QuorumTable::ofTransfers),
             new Block(PERFORMANCE, Part.FLEET, FleetTable::of),
             new Block(PERFORMANCE, Part.PAUSES, Tables::pauses),
             new Block(PERFORMANCE, Part.OVERLOAD, OverloadFigures::table),

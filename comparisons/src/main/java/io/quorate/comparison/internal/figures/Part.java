@@ -14,6 +14,7 @@ enum Part {
     WRITES(""),
     DISK(""),
     QUORUMS(""),
+    TRANSFERS(""),
     FLEET(""),
     PAUSES(""),
     OVERLOAD(""),
