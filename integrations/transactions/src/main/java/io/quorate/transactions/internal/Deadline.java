@@ -1,6 +1,7 @@
 package io.quorate.transactions.internal;
 
 import io.quorate.error.ErrorDetails;
+import io.quorate.error.InDoubtException;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
@@ -63,17 +64,18 @@ public final class Deadline {
                     "the call was interrupted at transactional " + key + ", and has changed nothing",
                     ErrorDetails.TRANSIENT);
         }
-        if (last != null && last.outcome() == Outcome.NOT_APPLIED) {
+        // A step that this deadline has cut short says little of where the time went.
+        final boolean isCutShort =
+                last instanceof QuorumNotMetException late && late.reason() == QuorumNotMetException.Reason.DEADLINE;
+        if (last != null && last.outcome() == Outcome.NOT_APPLIED && !isCutShort) {
             return last;
         }
-        final Throwable cause = last == null ? null : last.getCause();
+        final Throwable cause = last instanceof InDoubtException ? last.getCause() : last;
         return new QuorumNotMetException(
                 "the call on transactional " + key + " has changed nothing within "
                         + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
-                        + " ms, because "
-                        + (cause == null
-                                ? "other transactions use its keys, or its function or the replicas are slow: raise the timeout"
-                                : cause.getMessage()),
+                        + " ms, because other transactions use its keys, or its function or the replicas are slow: raise the timeout"
+                        + (cause == null ? "" : ". Its last step: " + cause.getMessage()),
                 QuorumNotMetException.Reason.DEADLINE,
                 0,
                 0,

@@ -31,12 +31,17 @@ final class TransactionAttempt {
     /** The keys that may have its claim. */
     private final Set<Key> claimed = new ConcurrentSkipListSet<>();
 
+    private final long earlierNs;
+    private long activeSinceNs;
     private @Nullable Primary primary;
 
     /** It is chosen once. With a later stamp, claims that a rival has judged as aborted would be open again. */
     private record Primary(Key key, UUID stamp, boolean isClaimed) {}
 
-    TransactionAttempt(final Cells cells, final Claims claims, final Deadline deadline) {
+    /** {@code earlierNs} is what {@link #activeNs} has said of the attempt before, or 0. */
+    TransactionAttempt(final Cells cells, final Claims claims, final Deadline deadline, final long earlierNs) {
+        this.earlierNs = earlierNs;
+        this.activeSinceNs = deadline.ageNs();
         this.cells = cells;
         this.claims = claims;
         this.deadline = deadline;
@@ -48,10 +53,16 @@ final class TransactionAttempt {
         return work;
     }
 
+    /** How long it has taken so far, without the wait for its primary. */
+    long activeNs() {
+        return deadline.ageNs() - activeSinceNs;
+    }
+
     /** Claims keys before the function runs, and so reads them. It waits for the lowest while it holds nothing. */
     CompletableFuture<Boolean> claimFirst(final NavigableSet<Key> keys) {
         final Key lowest = keys.first();
         return await(lowest, cell -> claimAsPrimary(lowest, cell), null).thenCompose(held -> {
+            activeSinceNs = deadline.ageNs();
             final Primary chosen = choose(lowest, held.stamp(), true);
             return Futures.each(
                             keys.tailSet(lowest, false),
@@ -149,7 +160,12 @@ final class TransactionAttempt {
 
     private Claim claimFor(final Primary chosen, final @Nullable Write write) {
         return new Claim(
-                id, chosen.key, chosen.stamp, Waiter.ageMs(deadline), Waiter.graceMs(cells.roundTripNs()), write);
+                id,
+                chosen.key,
+                chosen.stamp,
+                Waiter.ageMs(deadline),
+                Waiter.graceMs(cells.roundTripNs(), earlierNs),
+                write);
     }
 
     private CompletableFuture<Boolean> commit(final Primary chosen) {

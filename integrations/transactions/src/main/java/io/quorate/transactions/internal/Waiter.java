@@ -33,9 +33,10 @@ final class Waiter {
         this.heldPrimary = heldPrimary;
     }
 
-    /** What a client with this round trip asks of its rivals. */
-    static int graceMs(final long roundTripNs) {
-        final long neededMs = TimeUnit.NANOSECONDS.toMillis(GRACE_ROUND_TRIPS * roundTripNs);
+    /** What an attempt asks of its rivals. With a fixed time, attempts that have become slower than that would only abort each other. */
+    static int graceMs(final long roundTripNs, final long earlierAttemptNs) {
+        final long neededMs =
+                TimeUnit.NANOSECONDS.toMillis(Math.max(GRACE_ROUND_TRIPS * roundTripNs, 2 * earlierAttemptNs));
         return (int) Math.min(LONGEST_GRACE_MS, Math.max(SHORTEST_GRACE_MS, neededMs));
     }
 

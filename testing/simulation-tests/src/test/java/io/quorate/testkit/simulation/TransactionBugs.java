@@ -183,6 +183,10 @@ final class TransactionBugs {
                     "DEAD_CLIENT_IS_NEVER_ABORTED",
                     of("shouldDelayOthersByLessThanASecondWhenAClientDiesAtAnyStep"),
                     in("Waiter", "seemsDead || isYounger || mayWaitForUs", "mayWaitForUs")),
+            bug(
+                    "GRACE_IGNORES_SLOW_ATTEMPTS",
+                    of("shouldLetEachClientCommitWhenEveryAttemptTakesLongerThanTheShortestGrace"),
+                    in("Waiter", "2 * earlierAttemptNs", "0")),
             bug("SCAN_LEAVES_CLAIMS", SCAN, in("SettlingWalk", "free = claim == null", "free = true")),
             bug("SCAN_LEAVES_COMMITS", SCAN, in("SettlingWalk", "now.commits().isEmpty()", "true")),
             bug(

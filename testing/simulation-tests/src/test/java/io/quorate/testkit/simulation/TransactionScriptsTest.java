@@ -153,6 +153,22 @@ final class TransactionScriptsTest {
     }
 
     @Test
+    void shouldLetEachClientCommitWhenEveryAttemptTakesLongerThanTheShortestGrace() {
+        start(3, 2, 1_000_000);
+
+        final List<CompletableFuture<Boolean>> ends = IntStream.range(0, 3)
+                .mapToObj(client -> run(client, work -> transfer(work).thenCompose(done -> {
+                    final CompletableFuture<Boolean> slow = new CompletableFuture<>();
+                    crowd.after(client, Crowd.SECOND_NS, () -> slow.complete(true));
+                    return slow;
+                })))
+                .toList();
+        crowd.await(() -> ends.stream().allMatch(CompletableFuture::isDone));
+
+        assertEquals(List.of("97", "103"), balances(0));
+    }
+
+    @Test
     void shouldDelayOthersByLessThanASecondWhenAClientDiesAtAnyStep() {
         start(17);
         for (int victim = 1; victim < 17; victim++) {
