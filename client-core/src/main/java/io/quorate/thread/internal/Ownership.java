@@ -33,7 +33,7 @@ public final class Ownership {
     private volatile boolean isStuck;
 
     public boolean isMine() {
-        // A plain read is enough: only this thread stores or removes itself.
+        // A plain read is enough: only this thread stores itself, and it either removes itself or calls awaitRelease.
         return owner == Thread.currentThread();
     }
 
@@ -86,6 +86,14 @@ public final class Ownership {
             }
         }
         waiter = null;
+    }
+
+    /** For an owner that another thread has begun to evict. That one's next step is {@link #release}, which nothing can block. */
+    @SuppressWarnings("ThreadPriorityCheck") // the other thread may be waiting for this processor
+    public void awaitRelease() {
+        while (owner() == Thread.currentThread()) {
+            Thread.yield();
+        }
     }
 
     /**

@@ -183,6 +183,8 @@ final class Mailbox {
     /** Throws {@link Evicted} if this thread is no longer the worker. */
     void endUserCode(final long number) {
         if (!userCode.compareAndSet(number, 0)) {
+            // Until the watchdog has released it, this thread counts as the worker, which must not block for a result.
+            worker.awaitRelease();
             throw evicted;
         }
     }
