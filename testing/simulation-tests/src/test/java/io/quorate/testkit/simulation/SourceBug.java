@@ -16,7 +16,7 @@ record SourceBug(String name, Check check, List<Edit> edits) {
     private static final int MAX_SEEDS = 1_000;
 
     /** Names its method, because that has to be loaded anew with the planted classes. */
-    record Check(Class<?> owner, String method, OptionalLong seed, boolean countsExceptions) {
+    record Check(Class<?> owner, String method, OptionalLong seed, boolean countsCrashes) {
 
         /** For a bug that overwrites other data. A node may fail over that, or a damaged length may be used, before an assertion sees it. */
         Check orCrash() {
@@ -62,7 +62,7 @@ record SourceBug(String name, Check check, List<Edit> edits) {
             method.invoke(constructor.newInstance(), arguments);
             return null;
         } catch (final InvocationTargetException e) {
-            if (!(e.getCause() instanceof AssertionError) && !(check.countsExceptions() && isCrash(e))) {
+            if (!(e.getCause() instanceof AssertionError) && !(check.countsCrashes() && isCrash(e))) {
                 throw e;
             }
             return String.valueOf(e.getCause().getMessage());
