@@ -65,6 +65,11 @@ public record Cell(
         return commits.stream().anyMatch(commit -> commit.id.equals(other.id)) ? Fate.COMMITTED : Fate.GONE;
     }
 
+    /** On a primary: an attempt renews only its claim here. */
+    Claim latestOf(final Claim other) {
+        return claim != null && claim.id.equals(other.id) ? claim : other;
+    }
+
     boolean isEmpty() {
         return value == null && claim == null && commits.isEmpty();
     }

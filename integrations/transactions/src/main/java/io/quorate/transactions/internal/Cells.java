@@ -33,13 +33,14 @@ public final class Cells {
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** The estimate of a round trip follows a shorter read at once. It rises by at most this for each, since a client's first reads are slow. */
+    /** An estimate follows a quicker step at once. For a slower one it at most doubles and adds this, since a client's first steps are slow. */
     private static final long RISE_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final Calls calls;
     private final AtomicEngine engine;
     private final Limits limits;
     private final AtomicLong roundTripNs = new AtomicLong();
+    private final AtomicLong changeNs = new AtomicLong();
 
     public Cells(final Calls calls) {
         this.calls = calls;
@@ -68,28 +69,38 @@ public final class Cells {
         return roundTripNs.get();
     }
 
+    long changeNs() {
+        return changeNs.get();
+    }
+
     /** Waits for a random time, so that rivals do not move in step. */
     CompletableFuture<Boolean> pause(final long longestNs) {
+        return sleep(Math.floorMod(calls.env().random(), longestNs + 1));
+    }
+
+    CompletableFuture<Boolean> sleep(final long ns) {
         final CompletableFuture<Boolean> end = new CompletableFuture<>();
-        calls.engine()
-                .parts()
-                .scans()
-                .after(Math.floorMod(calls.env().random(), longestNs + 1), () -> end.complete(true));
+        calls.engine().parts().scans().after(ns, () -> end.complete(true));
         return end;
     }
 
     CompletableFuture<Cell> read(final Key key, final Deadline deadline) {
-        final long beganNs = calls.env().nowNs();
-        return repeat(key, Changes.GET, deadline).thenApply(verdict -> {
-            final long tookNs = calls.env().nowNs() - beganNs;
-            roundTripNs.updateAndGet(ns -> Math.min(tookNs, ns + RISE_NS));
-            return cellOf(key, verdict.after());
-        });
+        return timed(key, Changes.GET, deadline, roundTripNs);
     }
 
     /** Applies a step that does no harm if it applies twice, and returns the cell after it. Its errors say that the transaction is not applied. */
     CompletableFuture<Cell> change(final Key key, final UnaryOperator<Cell> step, final Deadline deadline) {
-        return repeat(key, changeOf(key, step), deadline).thenApply(verdict -> cellOf(key, verdict.after()));
+        return timed(key, changeOf(key, step), deadline, changeNs);
+    }
+
+    private CompletableFuture<Cell> timed(
+            final Key key, final Change change, final Deadline deadline, final AtomicLong estimateNs) {
+        final long beganNs = calls.env().nowNs();
+        return repeat(key, change, deadline).thenApply(verdict -> {
+            final long tookNs = calls.env().nowNs() - beganNs;
+            estimateNs.updateAndGet(ns -> Math.min(tookNs, 2 * ns + RISE_NS));
+            return cellOf(key, verdict.after());
+        });
     }
 
     /**

@@ -40,7 +40,7 @@ public final class Claims {
         if (claim == null) {
             return CompletableFuture.completedFuture(new Reading(cell, false));
         }
-        return fateOf(key, cell, claim, deadline).thenCompose(fate -> switch (fate) {
+        return primaryOf(key, cell, claim, deadline).thenCompose(primary -> switch (primary.fateOf(claim)) {
             case OPEN -> CompletableFuture.completedFuture(new Reading(cell, true));
             case COMMITTED -> CompletableFuture.completedFuture(settleAside(key, cell, claim, true));
             case GONE ->
@@ -56,12 +56,12 @@ public final class Claims {
         return new Reading(cell.settled(claim.id(), isCommitted), true);
     }
 
-    private CompletableFuture<Fate> fateOf(final Key key, final Cell cell, final Claim claim, final Deadline deadline) {
+    private CompletableFuture<Cell> primaryOf(
+            final Key key, final Cell cell, final Claim claim, final Deadline deadline) {
         return claim.primary().equals(key)
-                ? CompletableFuture.completedFuture(cell.fateOf(claim))
+                ? CompletableFuture.completedFuture(cell)
                 : cells.read(claim.primary(), deadline)
-                        .exceptionallyCompose(failure -> Refusals.ofPrimary(key, failure))
-                        .thenApply(primary -> primary.fateOf(claim));
+                        .exceptionallyCompose(failure -> Refusals.ofPrimary(key, failure));
     }
 
     CompletableFuture<Cell> settle(final Key key, final UUID id, final boolean isCommitted, final Deadline deadline) {
@@ -74,6 +74,34 @@ public final class Claims {
                         commits,
                         commit -> Futures.each(commit.others(), key -> settle(key, commit.id(), true, deadline)))
                 .thenCompose(settled -> cells.change(primary, cell -> cell.forgetting(commits), deadline));
+    }
+
+    /** Ends the claim on a key if that needs no wait, and tells whether the key is free then. */
+    CompletableFuture<Boolean> tryToFree(final Key key, final Waiter waiter) {
+        return cells.read(key, waiter.deadline()).thenCompose(cell -> {
+            final Claim claim = cell.claim();
+            return claim == null
+                    ? CompletableFuture.completedFuture(true)
+                    : decide(key, cell, claim, waiter)
+                            .thenCompose(fate -> fate == Fate.OPEN
+                                    ? CompletableFuture.completedFuture(false)
+                                    : settle(key, claim.id(), fate == Fate.COMMITTED, waiter.deadline())
+                                            .thenApply(after -> after.claim() == null));
+        });
+    }
+
+    private CompletableFuture<Fate> decide(final Key key, final Cell cell, final Claim claim, final Waiter waiter) {
+        return primaryOf(key, cell, claim, waiter.deadline())
+                .thenCompose(primary -> primary.fateOf(claim) == Fate.OPEN && waiter.mayAbort(primary.latestOf(claim))
+                        ? abort(claim, waiter)
+                        : CompletableFuture.completedFuture(primary.fateOf(claim)));
+    }
+
+    /** The attempt may commit first. */
+    private CompletableFuture<Fate> abort(final Claim claim, final Waiter waiter) {
+        final UUID newStamp = cells.newId();
+        return cells.change(claim.primary(), primary -> primary.aborting(claim, newStamp), waiter.deadline())
+                .thenApply(primary -> primary.fateOf(claim));
     }
 
     /**
@@ -112,24 +140,18 @@ public final class Claims {
             if (claim == null) {
                 return stepAfter(UnaryOperator.identity());
             }
-            return fateOf(key, cell, claim, waiter.deadline())
-                    .thenCompose(fate -> fate == Fate.OPEN && waiter.mayAbort(claim)
-                            ? abort(claim)
-                            : CompletableFuture.completedFuture(fate))
+            return decide(key, cell, claim, waiter)
                     .thenCompose(fate -> fate == Fate.OPEN
                             ? cells.pause(waiter.nextPauseNs(cells.roundTripNs()))
                                     .thenCompose(over -> look())
                             : stepAfter(present -> present.settled(claim.id(), fate == Fate.COMMITTED)));
         }
 
-        /** The attempt may commit first. */
-        private CompletableFuture<Fate> abort(final Claim claim) {
-            final UUID newStamp = cells.newId();
-            return cells.change(claim.primary(), primary -> primary.aborting(claim, newStamp), waiter.deadline())
-                    .thenApply(primary -> primary.fateOf(claim));
-        }
-
         private CompletableFuture<Cell> stepAfter(final UnaryOperator<Cell> settling) {
+            final long holdBackNs = waiter.holdBackNs(cells.roundTripNs());
+            if (holdBackNs > 0) {
+                return cells.sleep(holdBackNs).thenCompose(over -> look());
+            }
             return cells.change(key, present -> stepIfFree(settling.apply(present)), waiter.deadline())
                     .thenCompose(this::proceed);
         }

@@ -29,7 +29,7 @@ public final class Run {
         this.cells = cells;
         this.claims = new Claims(cells);
         this.deadline = deadline;
-        this.attempt = new TransactionAttempt(cells, claims, deadline, 0);
+        this.attempt = new TransactionAttempt(cells, claims, deadline);
     }
 
     /** Runs a function that does not block, until it has committed. */
@@ -49,7 +49,7 @@ public final class Run {
         final NavigableSet<Key> keys = attempt.work().keys();
         final boolean hasWritten = !attempt.work().writes().isEmpty();
         final boolean needsClaims = hasWritten || !attempt.canConfirmByReads();
-        attempt = new TransactionAttempt(cells, claims, deadline, attempt.activeNs());
+        attempt = new TransactionAttempt(cells, claims, deadline);
         final CompletableFuture<Boolean> ready;
         if (needsClaims) {
             ready = attempt.claimFirst(keys)
@@ -70,7 +70,7 @@ public final class Run {
         }
         mayClaim = false;
         attempt.release();
-        attempt = new TransactionAttempt(cells, claims, deadline, attempt.activeNs());
+        attempt = new TransactionAttempt(cells, claims, deadline);
         return CompletableFuture.completedFuture(true);
     }
 

@@ -70,7 +70,7 @@ public final class SettlingWalk implements Walk {
         final CompletableFuture<Cell> free = claim == null
                 ? CompletableFuture.completedFuture(cell)
                 : claims.whenFree(
-                        key, UnaryOperator.identity(), now -> !now.isClaimedBy(claim.id()), new Waiter(deadline, null));
+                        key, UnaryOperator.identity(), now -> !now.isClaimedBy(claim.id()), new Waiter(deadline));
         return free.thenCompose(now -> now.commits().isEmpty() ? free : claims.finish(key, now.commits(), deadline));
     }
 

@@ -6,11 +6,13 @@ import io.quorate.transactions.internal.Cell.Write;
 import io.quorate.transactions.internal.Claims.Reading;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -27,55 +29,93 @@ final class TransactionAttempt {
     private final Deadline deadline;
     private final Workspace work;
     private final UUID id;
+    private final Waiter waiter;
 
     /** The keys that may have its claim. */
     private final Set<Key> claimed = new ConcurrentSkipListSet<>();
 
-    private final long earlierNs;
-    private long activeSinceNs;
+    /** It commits, or has lost. */
+    private volatile boolean isEnding;
+
     private @Nullable Primary primary;
 
     /** It is chosen once. With a later stamp, claims that a rival has judged as aborted would be open again. */
     private record Primary(Key key, UUID stamp, boolean isClaimed) {}
 
-    /** {@code earlierNs} is what {@link #activeNs} has said of the attempt before, or 0. */
-    TransactionAttempt(final Cells cells, final Claims claims, final Deadline deadline, final long earlierNs) {
-        this.earlierNs = earlierNs;
-        this.activeSinceNs = deadline.ageNs();
+    TransactionAttempt(final Cells cells, final Claims claims, final Deadline deadline) {
         this.cells = cells;
         this.claims = claims;
         this.deadline = deadline;
         this.work = new Workspace(claims, cells.limits(), deadline);
         this.id = cells.newId();
+        this.waiter = new Waiter(deadline);
     }
 
     Workspace work() {
         return work;
     }
 
-    /** How long it has taken so far, without the wait for its primary. */
-    long activeNs() {
-        return deadline.ageNs() - activeSinceNs;
-    }
-
-    /** Claims keys before the function runs, and so reads them. It waits for the lowest while it holds nothing. */
+    /**
+     * Claims keys before the function runs, and so reads them. It waits for a key only while it holds no higher one, so no two attempts wait for each
+     * other.
+     */
     CompletableFuture<Boolean> claimFirst(final NavigableSet<Key> keys) {
         final Key lowest = keys.first();
-        return await(lowest, cell -> claimAsPrimary(lowest, cell), null).thenCompose(held -> {
-            activeSinceNs = deadline.ageNs();
+        return await(lowest, cell -> claimAsPrimary(lowest, cell)).thenCompose(held -> {
             final Primary chosen = choose(lowest, held.stamp(), true);
-            return Futures.each(
-                            keys.tailSet(lowest, false),
-                            key -> await(key, cell -> cell.claimed(claimFor(chosen, null)), lowest))
-                    .thenApply(all -> true);
+            final var unused =
+                    keepRenewing(chosen, Objects.requireNonNull(held.claim())).thenRun(() -> isEnding = true);
+            return claimInOrder(List.copyOf(keys.tailSet(lowest, false)), claimFor(chosen, null));
         });
     }
 
-    private CompletableFuture<Cell> await(
-            final Key key, final UnaryOperator<Cell> step, final @Nullable Key heldPrimary) {
+    /** Shows rivals that it lives, while it waits for further keys or for its function. */
+    private CompletableFuture<Boolean> keepRenewing(final Primary chosen, final Claim last) {
+        return cells.sleep(TimeUnit.MILLISECONDS.toNanos(last.graceMs()) / 2).thenCompose(over -> {
+            if (isEnding) {
+                return CompletableFuture.completedFuture(true);
+            }
+            final Claim next = claimFor(chosen, null);
+            return cells.change(chosen.key, cell -> cell.isClaimedBy(id) ? cell.claimed(next) : cell, deadline)
+                    .thenCompose(cell -> cell.isClaimedBy(id)
+                            ? keepRenewing(chosen, next)
+                            : CompletableFuture.completedFuture(false));
+        });
+    }
+
+    /** Claims the keys side by side as far as they are free, waits for the next one, and so on. */
+    private CompletableFuture<Boolean> claimInOrder(final List<Key> keys, final Claim claim) {
+        return Futures.each(keys, key -> claims.tryToFree(key, waiter))
+                .thenApply(areFree ->
+                        (int) areFree.stream().takeWhile(isFree -> isFree).count())
+                .thenCompose(freeCount -> claimIfFree(keys.subList(0, freeCount), claim))
+                .thenCompose(heldCount -> heldCount == keys.size() || isEnding
+                        ? CompletableFuture.completedFuture(true)
+                        : await(keys.get(heldCount), cell -> cell.claimed(claim))
+                                .thenCompose(held -> claimInOrder(keys.subList(heldCount + 1, keys.size()), claim)));
+    }
+
+    /** Returns how many of the first keys it holds. If a rival was quicker at one, it gives up those after that. */
+    private CompletableFuture<Integer> claimIfFree(final List<Key> keys, final Claim claim) {
+        claimed.addAll(keys);
+        return Futures.each(keys, key -> cells.change(
+                                key, cell -> cell.claim() == null ? cell.claimed(claim) : cell, deadline)
+                        .thenApply(cell -> know(key, cell)))
+                .thenApply(after -> (int)
+                        after.stream().takeWhile(cell -> cell.isClaimedBy(id)).count())
+                .thenCompose(heldCount -> Futures.each(
+                                keys.stream().skip(heldCount + 1L).toList(),
+                                key -> claims.settle(key, id, false, deadline))
+                        .thenApply(released -> heldCount));
+    }
+
+    private CompletableFuture<Cell> await(final Key key, final UnaryOperator<Cell> step) {
         claimed.add(key);
-        return claims.whenFree(key, step, cell -> cell.isClaimedBy(id), new Waiter(deadline, heldPrimary))
-                .thenApply(cell -> work.know(key, new Reading(cell, false)).cell());
+        return claims.whenFree(key, step, cell -> cell.isClaimedBy(id), waiter).thenApply(cell -> know(key, cell));
+    }
+
+    private Cell know(final Key key, final Cell cell) {
+        return work.know(key, new Reading(cell, false)).cell();
     }
 
     /** The step may be repeated after a rival has aborted it and changed the value. So it draws its stamp each time. */
@@ -123,7 +163,7 @@ final class TransactionAttempt {
         // The other claims need a stamp that only an abort or the commit ends, and an absent key has none.
         return claim(key, cell -> cell.isFreeWithValueOf(seen) ? claimAsPrimary(key, cell) : cell)
                 .thenCompose(cell -> {
-                    work.know(key, new Reading(cell, false));
+                    know(key, cell);
                     return cell.isClaimedBy(id)
                             ? claimAndCommit(choose(key, cell.stamp(), true))
                             : CompletableFuture.completedFuture(false);
@@ -164,7 +204,7 @@ final class TransactionAttempt {
                 chosen.key,
                 chosen.stamp,
                 Waiter.ageMs(deadline),
-                Waiter.graceMs(cells.roundTripNs(), earlierNs),
+                Waiter.graceMs(cells.roundTripNs(), cells.changeNs()),
                 write);
     }
 
@@ -186,6 +226,7 @@ final class TransactionAttempt {
     private CompletableFuture<Boolean> commit(final Primary chosen, final Commit commit, final Cell seen) {
         final Write write = work.writes().get(chosen.key);
         final Predicate<Cell> isOpen = cell -> chosen.isClaimed ? cell.isClaimedBy(id) : cell.isFreeWithValueOf(seen);
+        isEnding = true;
         // While the commit may still apply, even the claim of a read must stay.
         final Set<Key> held = new TreeSet<>(claimed);
         claimed.clear();
@@ -210,6 +251,7 @@ final class TransactionAttempt {
 
     /** After its end: gives up the claims that write nothing, or that can no longer commit. Whoever meets one that stays does the same. */
     void release() {
+        isEnding = true;
         for (final Key key : claimed) {
             final var unused = claims.settle(key, id, false, cells.newDeadline());
         }

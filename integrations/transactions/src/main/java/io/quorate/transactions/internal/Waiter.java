@@ -1,42 +1,47 @@
 package io.quorate.transactions.internal;
 
 import io.quorate.transactions.internal.Cell.Claim;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a client that waits for one key aborts the attempt in its way. No rule here is needed for safety, and none compares two clocks.
+ * Decides when a client that waits for keys takes one, or aborts an attempt in its way. No rule here is needed for safety, and none compares two
+ * clocks.
  *
- * <p><b>Threads.</b> One at a time.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class Waiter {
-    private static final long SHORTEST_GRACE_MS = 500;
+    private static final long SHORTEST_GRACE_MS = 300;
     private static final long LONGEST_GRACE_MS = 5_000;
-
-    /** An attempt that claims first holds its primary for about half as many. */
     private static final int GRACE_ROUND_TRIPS = 16;
+    private static final int GRACE_CHANGES = 6;
+
+    /** Time for an older waiter to see that the key is free, and to claim it. */
+    private static final int HOLD_BACK_ROUND_TRIPS = 8;
 
     private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final int MOST_DOUBLINGS = 5;
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Deadline deadline;
-    private final @Nullable Key heldPrimary;
-    private @Nullable UUID watched;
-    private long watchedSinceMs;
+    private final Map<UUID, Sign> lastSigns = new HashMap<>();
+    private int highestAgeMs;
+    private boolean mustHoldBack;
     private int pauseCount;
 
-    /** {@code heldPrimary} is null unless the waiter has a claim itself, for which others may wait. */
-    Waiter(final Deadline deadline, final @Nullable Key heldPrimary) {
+    /** The age that an attempt has last told, and the waiter's own when it first saw that. */
+    private record Sign(int toldAgeMs, int seenAtMs) {}
+
+    Waiter(final Deadline deadline) {
         this.deadline = deadline;
-        this.heldPrimary = heldPrimary;
     }
 
-    /** What an attempt asks of its rivals. With a fixed time, attempts that have become slower than that would only abort each other. */
-    static int graceMs(final long roundTripNs, final long earlierAttemptNs) {
+    /** What an attempt asks of its rivals. With a fixed time, clients would only abort each other on distant nodes or slow disks. */
+    static int graceMs(final long roundTripNs, final long changeNs) {
         final long neededMs =
-                TimeUnit.NANOSECONDS.toMillis(Math.max(GRACE_ROUND_TRIPS * roundTripNs, 2 * earlierAttemptNs));
+                TimeUnit.NANOSECONDS.toMillis(Math.max(GRACE_ROUND_TRIPS * roundTripNs, GRACE_CHANGES * changeNs));
         return (int) Math.min(LONGEST_GRACE_MS, Math.max(SHORTEST_GRACE_MS, neededMs));
     }
 
@@ -48,27 +53,40 @@ final class Waiter {
         return deadline;
     }
 
-    /** For a claim that was open a moment ago. */
-    boolean mayAbort(final Claim claim) {
-        final long ageMs = ageMs(deadline);
-        if (!claim.id().equals(watched)) {
-            watched = claim.id();
-            watchedSinceMs = ageMs;
+    /** For the latest claim of an attempt that was open a moment ago. */
+    synchronized boolean mayAbort(final Claim claim) {
+        final int ageMs = ageMs(deadline);
+        final long patienceMs = TimeUnit.NANOSECONDS.toMillis(deadline.timeoutNs()) / 2;
+        // If its timeout were shorter than the grace, a client would never get past a dead one.
+        final boolean seemsDead = ageMs - watch(claim, ageMs).seenAtMs >= Math.min(claim.graceMs(), patienceMs);
+        // The oldest transaction wins in the end. That is the last resort, since an abort wastes the work of the other.
+        final boolean isOverdue = ageMs - claim.ageMs() >= patienceMs;
+        return seemsDead || isOverdue;
+    }
+
+    private Sign watch(final Claim claim, final int ageMs) {
+        if (!lastSigns.containsKey(claim.id())) {
+            highestAgeMs = Math.max(highestAgeMs, claim.ageMs());
+            mustHoldBack = true;
         }
-        // If its timeout were shorter than its patience, a client would never get past a dead one.
-        final long patienceMs = Math.min(claim.graceMs(), TimeUnit.NANOSECONDS.toMillis(deadline.timeoutNs()) / 2);
-        final boolean seemsDead = ageMs - watchedSinceMs >= patienceMs;
-        // The oldest transaction need not wait, so it wins in the end.
-        final boolean isYounger = ageMs - claim.ageMs() >= claim.graceMs();
-        // Of two that may wait for each other, the one with the lower primary goes on.
-        final boolean mayWaitForUs = heldPrimary != null
-                && heldPrimary.compareTo(claim.primary()) < 0
-                && claim.ageMs() - ageMs < claim.graceMs();
-        return seemsDead || isYounger || mayWaitForUs;
+        return lastSigns.merge(
+                claim.id(), new Sign(claim.ageMs(), ageMs), (last, now) -> now.toldAgeMs > last.toldAgeMs ? now : last);
+    }
+
+    /**
+     * How long it leaves a key that has become free to older waiters; 0 if it has done so. The ages of the holders tell how old those may be, so they
+     * come roughly in turn without a write for a place in line.
+     */
+    synchronized long holdBackNs(final long roundTripNs) {
+        final int behindMs = highestAgeMs - ageMs(deadline);
+        final boolean holdsBack = mustHoldBack && behindMs > 0;
+        mustHoldBack = false;
+        pauseCount = 0;
+        return holdsBack ? (long) (HOLD_BACK_ROUND_TRIPS * roundTripNs * ((double) behindMs / highestAgeMs)) : 0;
     }
 
     /** The longest pause before it looks again. */
-    long nextPauseNs(final long roundTripNs) {
+    synchronized long nextPauseNs(final long roundTripNs) {
         final long firstNs = Math.max(SHORTEST_PAUSE_NS, 2 * roundTripNs);
         return Math.min(LONGEST_PAUSE_NS, firstNs << Math.min(MOST_DOUBLINGS, pauseCount++));
     }

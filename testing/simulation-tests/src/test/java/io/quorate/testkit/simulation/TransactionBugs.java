@@ -14,7 +14,7 @@ final class TransactionBugs {
     private static final Check SETTLED_DOUBT = of("shouldApplyOnceWhenAnotherClientHasSettledACommitInDoubt");
     private static final Check SCAN = of("shouldShowOnlyCommittedValuesAndLeaveNoClaimWhenAScanFollowsADeath");
     private static final Check KEPT_COMMIT = of("shouldKeepTheCommitOfADeadClientWhenOthersUseItsPrimary");
-    private static final Check HOT = of("shouldLetEachClientCommitWhenSixteenShareTwoAccounts");
+    private static final Check HOT = rivals("shouldFailNothingWhenSixteenDistantClientsShareTwoAccounts");
 
     static final List<SourceBug> ALL = List.of(
             bug(
@@ -95,7 +95,11 @@ final class TransactionBugs {
                     "ORDINARY_SCAN_SHOWS_CELLS",
                     of("shouldLeaveCellsAloneWhenAtomicKeysAreDeletedByPrefix"),
                     in("ScanCalls", "found.isCell() ? null : convert.apply(found)", "convert.apply(found)")),
-            bug("OLDEST_WAITS_LIKE_ANY_OTHER", HOT, in("Waiter", "seemsDead || isYounger ||", "seemsDead ||")),
+            bug("YOUNG_WAITER_DOES_NOT_HOLD_BACK", HOT, in("Waiter", "mustHoldBack && behindMs > 0", "false")),
+            bug(
+                    "OLDEST_WAITS_LIKE_ANY_OTHER",
+                    of("shouldAbortALiveRivalOnlyWhenItIsMuchYounger"),
+                    in("Waiter", "seemsDead || isOverdue", "seemsDead")),
             bug(
                     "COMMIT_IS_FORGOTTEN_FIRST",
                     at(4),
@@ -106,7 +110,7 @@ final class TransactionBugs {
             bug(
                     "ABORT_LEAVES_THE_PRIMARY_ALONE",
                     at(7),
-                    in("Claims", "? abort(claim)", "? CompletableFuture.completedFuture(Fate.GONE)")),
+                    in("Claims", "? abort(claim, waiter)", "? CompletableFuture.completedFuture(Fate.GONE)")),
             bug(
                     "ABORT_MISSES_A_COMMIT",
                     of("shouldSettleAClaimAsCommittedWhenItsAbortComesTooLate"),
@@ -117,7 +121,7 @@ final class TransactionBugs {
             bug("SETTLES_ANY_CLAIM", at(0), in("Cell", "claim == null || !claim.id.equals(id)", "claim == null")),
             bug(
                     "FORGOTTEN_COMMIT_SHOWS_THE_OLD_VALUE",
-                    at(53),
+                    of("shouldReadTheKeyAgainWhenItsCommitIsForgottenMeanwhile"),
                     in(
                             "Claims",
                             "case GONE -> cells.read(key, deadline)",
@@ -182,11 +186,48 @@ final class TransactionBugs {
             bug(
                     "DEAD_CLIENT_IS_NEVER_ABORTED",
                     of("shouldDelayOthersByLessThanASecondWhenAClientDiesAtAnyStep"),
-                    in("Waiter", "seemsDead || isYounger || mayWaitForUs", "mayWaitForUs")),
+                    in("Waiter", "seemsDead || isOverdue", "isOverdue")),
             bug(
-                    "GRACE_IGNORES_SLOW_ATTEMPTS",
-                    of("shouldLetEachClientCommitWhenEveryAttemptTakesLongerThanTheShortestGrace"),
-                    in("Waiter", "2 * earlierAttemptNs", "0")),
+                    "SLOW_ATTEMPT_DOES_NOT_RENEW",
+                    of("shouldDelayOthersByLessThanASecondWhenAClientDiesAfterItHasRenewedItsClaim"),
+                    in("TransactionAttempt", "if (isEnding)", "if (true)")),
+            bug(
+                    "WAITER_KEEPS_HIGHER_KEYS",
+                    rivals("shouldRepeatATransactionAboutOnceWhenSomeReadAllOfTwelveBusyAccounts"),
+                    in("TransactionAttempt", "areFree.stream().takeWhile(isFree -> isFree)", "areFree.stream()"),
+                    in("TransactionAttempt", "skip(heldCount + 1L)", "limit(0)")),
+            bug(
+                    "RENEWAL_UNDOES_AN_ABORT",
+                    at(0),
+                    in(
+                            "TransactionAttempt",
+                            "cell.isClaimedBy(id) ? cell.claimed(next) : cell",
+                            "cell.claim() == null || cell.isClaimedBy(id) ? cell.claimed(next) : cell")),
+            bug(
+                    "FIRST_CLAIM_REPLACES_ANOTHER",
+                    at(0),
+                    in(
+                            "TransactionAttempt",
+                            "cell.claim() == null ? cell.claimed(claim) : cell",
+                            "cell.claimed(claim)")),
+            bug(
+                    "SECOND_READ_IGNORES_CLAIMS",
+                    at(0),
+                    in(
+                            "TransactionAttempt",
+                            "key -> claims.read(key, deadline)",
+                            "key -> cells.read(key, deadline).thenApply(cell -> new Reading(cell, false))")),
+            bug(
+                    "PRIMARY_IS_READ_BEFORE_THE_CLAIM",
+                    at(0),
+                    in(
+                            "Claims",
+                            "cells.read(claim.primary(), deadline)",
+                            "earlier.computeIfAbsent(claim.primary(), primary -> cells.read(primary, deadline))"),
+                    in(
+                            "Claims",
+                            "private final Cells cells;",
+                            "private final Cells cells; private final java.util.Map<Key, CompletableFuture<Cell>> earlier = new java.util.HashMap<>();")),
             bug("SCAN_LEAVES_CLAIMS", SCAN, in("SettlingWalk", "free = claim == null", "free = true")),
             bug("SCAN_LEAVES_COMMITS", SCAN, in("SettlingWalk", "now.commits().isEmpty()", "true")),
             bug(
@@ -198,6 +239,10 @@ final class TransactionBugs {
 
     private static Check of(final String method) {
         return script(TransactionScriptsTest.class, method);
+    }
+
+    private static Check rivals(final String method) {
+        return script(TransactionRivalsTest.class, method);
     }
 
     private static Check at(final long seed) {

@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 
 /** The transactions of one simulated process, on keys and values that are text. */
 final class TransactionClient {
+    static final long TIMEOUT_NS = 5 * Crowd.TIMEOUT_NS;
+
     final ClientProcess process;
     final Cells cells;
 

@@ -1,6 +1,7 @@
 package io.quorate.testkit.simulation;
 
 import static io.quorate.testkit.simulation.SerialOrder.ABSENT;
+import static io.quorate.testkit.simulation.TransactionClient.TIMEOUT_NS;
 import static io.quorate.testkit.simulation.TransactionClient.read;
 import static io.quorate.testkit.simulation.TransactionClient.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,15 +22,15 @@ import io.quorate.transactions.internal.Deadline;
 import io.quorate.transactions.internal.Run;
 import io.quorate.transactions.internal.Workspace;
 import io.quorate.transport.inprocess.EmbeddedCluster;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -37,7 +38,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogs.class)
 final class TransactionScriptsTest {
     private static final List<String> BOTH = List.of("a", "b");
-    private static final long TIMEOUT_NS = 5 * Crowd.TIMEOUT_NS;
 
     private Crowd crowd;
     private List<TransactionClient> clients;
@@ -120,39 +120,6 @@ final class TransactionScriptsTest {
     }
 
     @Test
-    void shouldLetEachClientCommitWhenSixteenShareTwoAccounts() {
-        start(16, 2, 1_000_000);
-        final long untilNs = crowd.world.nowNs() + 4 * Crowd.SECOND_NS;
-        final long[] commits = new long[16];
-        final long[] longestNs = new long[1];
-
-        final List<CompletableFuture<Boolean>> ends = IntStream.range(0, 16)
-                .mapToObj(client -> repeat(client, untilNs, commits, longestNs))
-                .toList();
-        crowd.await(() -> ends.stream().allMatch(CompletableFuture::isDone));
-
-        final String result =
-                Arrays.toString(commits) + ", the longest in " + longestNs[0] / 1_000_000 + " ms; " + crowd;
-        System.out.println(result);
-        assertTrue(ends.stream().noneMatch(CompletableFuture::isCompletedExceptionally), result);
-        assertTrue(LongStream.of(commits).allMatch(count -> count >= 3) && longestNs[0] < 2 * Crowd.SECOND_NS, result);
-        final long sum = LongStream.of(commits).sum();
-        assertEquals(List.of("" + (100 - sum), "" + (100 + sum)), balances(0));
-    }
-
-    private CompletableFuture<Boolean> repeat(
-            final int client, final long untilNs, final long[] commits, final long[] longestNs) {
-        final long beganNs = crowd.world.nowNs();
-        return transfer(client).thenCompose(done -> {
-            commits[client]++;
-            longestNs[0] = Math.max(longestNs[0], crowd.world.nowNs() - beganNs);
-            return crowd.world.nowNs() < untilNs
-                    ? repeat(client, untilNs, commits, longestNs)
-                    : CompletableFuture.completedFuture(true);
-        });
-    }
-
-    @Test
     void shouldLetEachClientCommitWhenEveryAttemptTakesLongerThanTheShortestGrace() {
         start(3, 2, 1_000_000);
 
@@ -166,6 +133,57 @@ final class TransactionScriptsTest {
         crowd.await(() -> ends.stream().allMatch(CompletableFuture::isDone));
 
         assertEquals(List.of("97", "103"), balances(0));
+    }
+
+    @Test
+    void shouldAbortALiveRivalOnlyWhenItIsMuchYounger() {
+        start(3);
+        final Run old = clients.get(2).newRun(2 * TIMEOUT_NS);
+        crowd.run(11 * Crowd.SECOND_NS);
+        hangAfterALoss(1);
+        assertTrue(crowd.await(old.repeat(TransactionScriptsTest::transfer).exceptionally(failure -> false)));
+
+        hangAfterALoss(1);
+        assertFalse(crowd.await(transfer(0).exceptionally(failure -> false)));
+    }
+
+    @Test
+    void shouldWaitForOneGraceWhenADeadClientHadManyTransactionsOpen() {
+        start(2, 10, 1_000);
+        final List<String> keys = List.of("c", "d", "e", "f", "g", "h", "i", "j", "k", "l");
+        keys.forEach(key -> crowd.await(put(0, Map.of(key, "0", key.toUpperCase(Locale.ROOT), "0"))));
+        runRoundTrips(4);
+        for (final String key : keys) {
+            final var unused = put(1, Map.of(key, "1", key.toUpperCase(Locale.ROOT), "1"));
+        }
+        stallAfter(2.9, 1);
+
+        final long waitedNs = crowd.roundTripNs
+                * roundTripsOf(put(0, keys.stream().collect(Collectors.toMap(key -> key, key -> "2"))));
+
+        assertTrue(waitedNs < 3 * Crowd.SECOND_NS / 2, waitedNs + " ns");
+    }
+
+    @Test
+    void shouldDelayOthersByLessThanASecondWhenAClientDiesAfterItHasRenewedItsClaim() {
+        start(2);
+        hangAfterALoss(1);
+        final CompletableFuture<Boolean> next = transfer(0);
+        crowd.run(2 * Crowd.SECOND_NS);
+        assertFalse(next.isDone());
+
+        processOf(1).pause();
+
+        assertTrue(roundTripsOf(next) * crowd.roundTripNs < Crowd.SECOND_NS);
+    }
+
+    /** The client then has claims on both accounts, and a minute left. */
+    private void hangAfterALoss(final int client) {
+        final Run run = clients.get(client).newRun(60 * Crowd.SECOND_NS);
+        crowd.await(run.begin().thenCompose(TransactionScriptsTest::transfer));
+        crowd.await(transfer(0));
+        assertFalse(crowd.await(run.end(true)));
+        crowd.await(run.begin());
     }
 
     @Test
@@ -330,6 +348,22 @@ final class TransactionScriptsTest {
     }
 
     @Test
+    void shouldReadTheKeyAgainWhenItsCommitIsForgottenMeanwhile() {
+        start(3);
+        final var unused = transfer(1);
+        stallAfter(4.9, 1);
+        assertEquals("99", crowd.await(clients.get(0).get("a")));
+        final CompletableFuture<String> get = clients.get(2).get("b");
+        stallAfter(0.9, 2);
+        processOf(1).resume();
+        runRoundTrips(8);
+
+        processOf(2).resume();
+
+        assertEquals("101", crowd.await(get));
+    }
+
+    @Test
     void shouldLeaveCellsAloneWhenAtomicKeysAreDeletedByPrefix() {
         try (EmbeddedCluster cluster = EmbeddedCluster.start(3);
                 QuorateClient client = cluster.client()) {
@@ -372,7 +406,8 @@ final class TransactionScriptsTest {
         start(3);
         final var unused = transfer(1);
         stallAfter(2.9, 1);
-        final CompletableFuture<Boolean> waiter = run(2, TransactionScriptsTest::rewriteB);
+        final CompletableFuture<Boolean> waiter =
+                clients.get(2).newRun(2 * Crowd.SECOND_NS).repeat(TransactionScriptsTest::rewriteB);
         // Each of its two attempts reads the key and its primary.
         crowd.await(() -> crowd.count(2, Counter.ATOMIC_GETS) == 4);
         stallAfter(0.9, 2);

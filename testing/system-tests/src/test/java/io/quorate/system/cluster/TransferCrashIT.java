@@ -15,6 +15,7 @@ import io.quorate.scan.internal.FoundKey;
 import io.quorate.scan.internal.ScanQuery;
 import io.quorate.scan.internal.TokenSpan;
 import io.quorate.scan.internal.Walk;
+import io.quorate.testkit.internal.Jvm;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.internal.SeededRandom;
 import io.quorate.time.Env;
@@ -57,6 +58,10 @@ final class TransferCrashIT {
     private static final long SEED = Long.getLong("quorate.crash.seed", System.nanoTime() & Integer.MAX_VALUE);
     private static final Logger OWN_LOG = Logger.getLogger("io.quorate");
     private static final int TELLERS = 8;
+
+    /** Nine optimising compilers would leave a small machine no time for the transfers. */
+    private static final String QUICK_START = Jvm.SHORT_LIVED + " -XX:+UseSerialGC";
+
     private static final String PATIENT = "?dial-timeout=60s";
 
     private final SeededRandom random = new SeededRandom(SEED);
@@ -143,7 +148,13 @@ final class TransferCrashIT {
 
     private void startTeller(final String url) throws IOException {
         final Path folder = Files.createDirectory(temp.resolve("teller-" + ++startCount));
-        tellers.add(Program.startClass(folder, "-Xmx128m", Teller.class, url, Long.toString(SEED + startCount)));
+        tellers.add(Program.startClass(
+                folder,
+                Map.of("JDK_JAVA_OPTIONS", QUICK_START),
+                "-Xmx128m",
+                Teller.class,
+                url,
+                Long.toString(SEED + startCount)));
     }
 
     /** Each teller has committed again. */
