@@ -26,14 +26,14 @@ final class TransactionBugs {
                             "work.writes().containsKey(key)")),
             bug(
                     "CLAIM_IGNORES_THE_VALUE_THAT_WAS_READ",
-                    at(5),
+                    at(10),
                     in(
                             "TransactionAttempt",
                             "cell.isClaimedBy(id) || cell.isFreeWithValueOf(seen)",
                             "cell.isClaimedBy(id) || cell.claim() == null")),
             bug(
                     "CLAIM_REPLACES_ANOTHER",
-                    at(5),
+                    at(12),
                     in("Cell", "claim == null && hasValueOf(earlier)", "hasValueOf(earlier)")),
             bug(
                     "ABSENT_PRIMARY_HAS_NO_STAMP",
@@ -41,14 +41,14 @@ final class TransactionBugs {
                     in("TransactionAttempt", "exists(key) || work.keys().size() == 1", "true")),
             bug(
                     "COMMIT_TAKES_A_LATER_STAMP",
-                    at(2),
+                    at(3),
                     in(
                             "TransactionAttempt",
                             "cell.isClaimedBy(id) : cell.isFreeWithValueOf(seen)",
                             "cell.isClaimedBy(id) : cell.claim() == null")),
             bug(
                     "COMMIT_AFTER_ITS_CLAIM_IS_GONE",
-                    at(12),
+                    at(40),
                     in(
                             "TransactionAttempt",
                             "chosen.isClaimed ? cell.isClaimedBy(id)",
@@ -77,7 +77,7 @@ final class TransactionBugs {
                             "new Cell(newStamp, value, claim, List.of())")),
             bug(
                     "CELL_WITH_COMMITS_IS_DELETED",
-                    at(15),
+                    at(21),
                     in("Cell", "claim == null && commits.isEmpty()", "claim == null")),
             bug("EMPTY_CELL_STAYS", at(4), in("Cells", "after.isEmpty()", "false")),
             bug(
@@ -102,14 +102,14 @@ final class TransactionBugs {
                     in("Waiter", "seemsDead || isOverdue", "seemsDead")),
             bug(
                     "COMMIT_IS_FORGOTTEN_FIRST",
-                    at(4),
+                    at(6),
                     in(
                             "Claims",
                             "return Futures.each(commits,",
                             "cells.change(primary, cell -> cell.forgetting(commits), deadline); return Futures.each(commits,")),
             bug(
                     "ABORT_LEAVES_THE_PRIMARY_ALONE",
-                    at(7),
+                    at(38),
                     in("Claims", "? abort(claim, waiter)", "? CompletableFuture.completedFuture(Fate.GONE)")),
             bug(
                     "ABORT_MISSES_A_COMMIT",
@@ -118,7 +118,7 @@ final class TransactionBugs {
                             "Claims",
                             "waiter.deadline()).thenApply(primary -> primary.fateOf(claim))",
                             "waiter.deadline()).thenApply(primary -> Fate.GONE)")),
-            bug("SETTLES_ANY_CLAIM", at(0), in("Cell", "claim == null || !claim.id.equals(id)", "claim == null")),
+            bug("SETTLES_ANY_CLAIM", at(1), in("Cell", "claim == null || !claim.id.equals(id)", "claim == null")),
             bug(
                     "FORGOTTEN_COMMIT_SHOWS_THE_OLD_VALUE",
                     of("shouldReadTheKeyAgainWhenItsCommitIsForgottenMeanwhile"),
@@ -139,7 +139,7 @@ final class TransactionBugs {
                             "new Reading(cell, true)")),
             bug(
                     "READER_SKIPS_ITS_SECOND_READ",
-                    at(14),
+                    at(16),
                     in(
                             "TransactionAttempt",
                             "CompletableFuture.completedFuture(true) : readAgain()",
@@ -150,7 +150,7 @@ final class TransactionBugs {
                     in("TransactionAttempt", "work.keys().stream().allMatch(this::exists)", "true")),
             bug(
                     "EXCEPTION_COUNTS_UNCONFIRMED",
-                    at(7),
+                    at(26),
                     in(
                             "Run",
                             "attempt.work().dropWrites();",
@@ -165,7 +165,7 @@ final class TransactionBugs {
                     in("Cells", DECIDE, "return read(key, deadline).thenApply(cell -> !cell.commits().isEmpty());")),
             bug(
                     "DOUBT_RELEASES_THE_CLAIMS",
-                    at(12),
+                    at(173),
                     in("TransactionAttempt", "failure == null || Futures.isNotApplied(failure)", "true")),
             bug(
                     "ATTEMPTS_SHARE_AN_ID",
@@ -198,28 +198,28 @@ final class TransactionBugs {
                     in("TransactionAttempt", "skip(heldCount + 1L)", "limit(0)")),
             bug(
                     "RENEWAL_UNDOES_AN_ABORT",
-                    at(0),
+                    at(138),
                     in(
                             "TransactionAttempt",
                             "cell.isClaimedBy(id) ? cell.claimed(next) : cell",
                             "cell.claim() == null || cell.isClaimedBy(id) ? cell.claimed(next) : cell")),
             bug(
                     "FIRST_CLAIM_REPLACES_ANOTHER",
-                    at(0),
+                    at(8),
                     in(
                             "TransactionAttempt",
                             "cell.claim() == null ? cell.claimed(claim) : cell",
                             "cell.claimed(claim)")),
             bug(
                     "SECOND_READ_IGNORES_CLAIMS",
-                    at(0),
+                    at(51),
                     in(
                             "TransactionAttempt",
                             "key -> claims.read(key, deadline)",
                             "key -> cells.read(key, deadline).thenApply(cell -> new Reading(cell, false))")),
             bug(
                     "PRIMARY_IS_READ_BEFORE_THE_CLAIM",
-                    at(0),
+                    at(5),
                     in(
                             "Claims",
                             "cells.read(claim.primary(), deadline)",
