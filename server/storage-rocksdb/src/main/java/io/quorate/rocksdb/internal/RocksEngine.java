@@ -12,6 +12,7 @@ import io.quorate.node.internal.memory.KeyBatch;
 import io.quorate.node.internal.memory.Prefetcher;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.CleanupReader;
+import io.quorate.node.internal.store.FileRewriter;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.StoreCondition;
 import io.quorate.rocksdb.internal.backup.BackupRequests;
@@ -46,6 +47,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -62,7 +64,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps keys in a RocksDB. {@link Reads} answers reads, and {@link Committer} does all stores.
  */
-final class RocksEngine implements StorageEngine, Prefetcher, CleanupReader {
+final class RocksEngine implements StorageEngine, Prefetcher, CleanupReader, FileRewriter {
     private static final Logger LOG = LoggerFactory.getLogger(RocksEngine.class);
 
     private static final long CLOSE_TIMEOUT_MS = 30_000;
@@ -150,7 +152,8 @@ final class RocksEngine implements StorageEngine, Prefetcher, CleanupReader {
         this.committing = threads("quorate-commit").newThread(this::commit);
         // Several threads, so that neither a long backup nor a change of options delays the periodic sync.
         this.keeper = Executors.newScheduledThreadPool(KEEPERS, threads("quorate-store"));
-        this.compactor = new Compactor(database, space, guard, decider.dead(), this::mayCompact, env);
+        this.compactor =
+                new Compactor(database, folder.database(), space, guard, decider.dead(), this::mayCompact, env);
         this.treeBuilder = new TreeBuilder(database, decider.tree().adder(ringHash), names, damages);
         users.enter();
         threads("quorate-upkeep").newThread(() -> keepUp(env)).start();
@@ -288,6 +291,11 @@ final class RocksEngine implements StorageEngine, Prefetcher, CleanupReader {
     }
 
     @Override
+    public CompletableFuture<Boolean> rewriteFiles() {
+        return compactor.erasures().add();
+    }
+
+    @Override
     public @Nullable HashTree hashTree() {
         return treeBuilder.isDone() ? decider.tree() : null;
     }
@@ -374,6 +382,7 @@ final class RocksEngine implements StorageEngine, Prefetcher, CleanupReader {
         } catch (final InterruptedException e) {
             LOG.warn("the upkeep of a store is not to be interrupted: close the engine instead", e);
         } finally {
+            compactor.erasures().close();
             users.leave();
         }
     }

@@ -4,14 +4,18 @@ import io.quorate.node.Reserve;
 import io.quorate.node.RingPlace;
 import io.quorate.rocksdb.internal.database.Database;
 import io.quorate.time.Env;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,9 +35,19 @@ public final class Compactor {
     /** Space returns with each slice. But each also flushes, and compacts level 0, so they must not be small. */
     private static final long SLICE_BYTES = 1L << 30;
 
-    private static final byte[] FIRST_PLACE = {0};
+    private static final int ERASURE_TRIES = 3;
+
+    static final byte[] FIRST_PLACE = {0};
+
+    private enum Purpose {
+        OLD_FILES,
+        SPACE,
+        ERASURE
+    }
 
     private final Database database;
+    private final Path folder;
+    private final ErasureRequests erasures = new ErasureRequests();
     private final DiskSpace space;
     private final CompactionGuard guard;
     private final DeadData dead;
@@ -42,6 +56,7 @@ public final class Compactor {
     private final FileDivider divider;
     private final RewriteSchedule schedule;
     private final CompactRangeOptions options;
+    private final CompactRangeOptions erasureOptions;
     private final Set<String> oldFiles = new HashSet<>();
     private long rawBytesAtStart;
     private long packedBytesAtStart;
@@ -49,12 +64,14 @@ public final class Compactor {
 
     public Compactor(
             final Database database,
+            final Path folder,
             final DiskSpace space,
             final CompactionGuard guard,
             final DeadData dead,
             final BooleanSupplier mayCompact,
             final Env env) {
         this.database = database;
+        this.folder = folder;
         this.space = space;
         this.guard = guard;
         this.dead = dead;
@@ -62,9 +79,15 @@ public final class Compactor {
         this.env = env;
         this.divider = new FileDivider(database, guard, mayCompact);
         this.schedule = new RewriteSchedule(env.nowNs());
-        this.options = database.own(new CompactRangeOptions())
+        this.options = optionsOf(database, BottommostLevelCompaction.kForceOptimized);
+        // The optimised way skips old files that lie behind a new one.
+        this.erasureOptions = optionsOf(database, BottommostLevelCompaction.kForce);
+    }
+
+    private static CompactRangeOptions optionsOf(final Database database, final BottommostLevelCompaction lowestLevel) {
+        return database.own(new CompactRangeOptions())
                 .setExclusiveManualCompaction(false)
-                .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized)
+                .setBottommostLevelCompaction(lowestLevel)
                 .setCanceled(false);
     }
 
@@ -83,9 +106,15 @@ public final class Compactor {
         }
     }
 
-    /** Whether the store needs it so soon that nothing should delay it. */
+    public ErasureRequests erasures() {
+        return erasures;
+    }
+
+    /** Whether the store or an operator needs it so soon that nothing should delay it. */
     public boolean isUrgent() {
-        return guard.isHolding() || RewriteSchedule.isNearlyFull(space.usedBytes(), space.roomBytes(Reserve.NONE));
+        return !erasures.isEmpty()
+                || guard.isHolding()
+                || RewriteSchedule.isNearlyFull(space.usedBytes(), space.roomBytes(Reserve.NONE));
     }
 
     /**
@@ -98,6 +127,10 @@ public final class Compactor {
             dead.addBytes((long) (packedBytesAtStart * (1 - (double) liveBytesAtStart / rawBytesAtStart)));
         }
         while (!closing.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
+            final CompletableFuture<Boolean> request = erasures.take();
+            if (request != null) {
+                serve(request);
+            }
             try {
                 if (schedule.mayTry(env.nowNs()) && divideFiles()) {
                     rewriteIfDue();
@@ -112,6 +145,34 @@ public final class Compactor {
                 }
             }
         }
+    }
+
+    private void serve(final CompletableFuture<Boolean> request) {
+        try {
+            erase();
+            request.complete(true);
+        } catch (final RocksDBException | IOException | RuntimeException | OutOfMemoryError e) {
+            request.completeExceptionally(mayCompact.getAsBoolean() ? e : new IOException(ErasureRequests.STOPPED, e));
+        }
+    }
+
+    private void erase() throws RocksDBException, IOException {
+        for (int i = 0; i < ERASURE_TRIES && divideFiles(); i++) {
+            if (!mayFit(space.measure())) {
+                throw new IOException("its disk is too full to rewrite a file: remove other files or enlarge it");
+            }
+            // A flush writes by path, so it must not follow the loss of the folder.
+            if (!mayCompact.getAsBoolean()) {
+                break;
+            }
+            final ErasureProof proof = new ErasureProof(database, folder);
+            if (freeDeadData(Purpose.ERASURE) && proof.areLiveFilesClean()) {
+                proof.awaitDeletions(mayCompact);
+                return;
+            }
+        }
+        throw new IOException(
+                "RocksDB has left some files as they were: repeat the command when the node has fewer writes");
     }
 
     /** False if compactions must end. */
@@ -130,7 +191,7 @@ public final class Compactor {
         if (schedule.isDue(beganNs, reading, dead.bytes(), guard.isHolding() ? 0 : guard.upperBytes())) {
             if (mayFit(reading)) {
                 final long expectedBytes = reading.usedBytes() - dead.bytes();
-                freeDeadData();
+                freeDeadData(Purpose.SPACE);
                 schedule.noteSuccess(beganNs, env.nowNs());
                 schedule.noteLeft(Math.min(space.usedBytes(), reading.usedBytes()) - expectedBytes);
                 isStuck = false;
@@ -141,7 +202,7 @@ public final class Compactor {
                         Math.max(reading.reserveBytes(), 2 * guard.largestFileBytes()) >> 20);
             }
         } else if (!oldFiles.isEmpty() && !isUrgent()) {
-            rewrite(true);
+            rewrite(Purpose.OLD_FILES);
         }
     }
 
@@ -154,47 +215,49 @@ public final class Compactor {
                         || (guard.largestFileBytes() * liveShare < spareBytes && !new Levels(database).isCompacting()));
     }
 
-    private void freeDeadData() throws RocksDBException {
+    private boolean freeDeadData(final Purpose purpose) throws RocksDBException {
         // Before the rewrite, which may miss what dies while it runs.
         final long deadBytes = dead.takeBytes();
+        boolean isDone = false;
         try {
-            rewrite(false);
-        } catch (final RocksDBException e) {
-            dead.addBytes(deadBytes);
-            throw e;
+            isDone = rewrite(purpose);
+            return isDone;
         } finally {
+            dead.addBytes(isDone ? 0 : deadBytes);
             space.noteRewrite();
         }
     }
 
-    private void rewrite(final boolean onlyOldFiles) throws RocksDBException {
+    /** Returns whether it has rewritten every slice, and for an erasure, whether no other compaction ran meanwhile. */
+    private boolean rewrite(final Purpose purpose) throws RocksDBException {
         final long slices = 1 + database.fileBytes() / SLICE_BYTES;
         final long tokens = Long.divideUnsigned(-1, slices);
         for (long slice = 0; slice < slices; slice++) {
             final byte[] start = slice == 0 ? FIRST_PLACE : RingPlace.of(slice * tokens);
             final byte[] end = RingPlace.of((slice + 1) * tokens);
-            if (onlyOldFiles && !hasOldFile(start, end)) {
+            if (purpose == Purpose.OLD_FILES && !hasOldFile(start, end)) {
                 continue;
             }
             // A slice can take minutes. A flush writes by path, so it must not follow the loss of the folder.
             if (!mayCompact.getAsBoolean()) {
-                return;
+                return false;
             }
             // The compaction would flush too, but then the divider would not see that file.
             database.flush();
             try {
-                if (space.roomBytes(Reserve.NONE) <= 0 && mayCompact.getAsBoolean()) {
+                if ((purpose == Purpose.ERASURE || space.roomBytes(Reserve.NONE) <= 0) && mayCompact.getAsBoolean()) {
                     pauseOtherCompactions();
                 }
-                if (!divideFiles()) {
-                    return;
+                if (!divideFiles() || (purpose == Purpose.ERASURE && new Levels(database).isCompacting())) {
+                    return false;
                 }
-                database.db().compactRange(null, start, end, options);
+                database.db().compactRange(null, start, end, purpose == Purpose.ERASURE ? erasureOptions : options);
             } finally {
                 guard.resume();
             }
         }
         oldFiles.clear();
+        return true;
     }
 
     /**
@@ -218,5 +281,6 @@ public final class Compactor {
     /** Ends a compaction that is under way. On any thread; the database must be open. */
     public void cancel() {
         options.setCanceled(true);
+        erasureOptions.setCanceled(true);
     }
 }

@@ -115,7 +115,7 @@ class CompactorTest {
         final FakeEnv env = new FakeEnv();
         final DeadData dead = new DeadData();
         dead.addBytes(space.usedBytes());
-        final Compactor compactor = new Compactor(database, space, guard, dead, this::mayCompact, env);
+        final Compactor compactor = new Compactor(database, folder, space, guard, dead, this::mayCompact, env);
         env.advanceNs(TimeUnit.HOURS.toNanos(1));
         compactor.run(0, lost);
     }
