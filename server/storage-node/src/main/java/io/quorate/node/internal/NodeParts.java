@@ -3,6 +3,7 @@ package io.quorate.node.internal;
 import io.quorate.node.ReplySink;
 import io.quorate.node.internal.history.RestoreMark;
 import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.message.CompactionState;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.message.PeerEntry;
@@ -82,16 +83,30 @@ public final class NodeParts {
     }
 
     /**
+     * Returns the state of the latest compaction, and then begins one with this ID, unless that is 0.
+     *
+     * @throws IllegalStateException if the node has no {@link StoreSync}, or is closed
+     */
+    public CompactionState compact(final long beginId, final long ringEpoch) {
+        return runningSync().compact(beginId, ringEpoch);
+    }
+
+    private PeerProtocol runningSync() {
+        final PeerProtocol current = sync;
+        if (current == null || store.isClosed()) {
+            throw new IllegalStateException("does not talk to other members");
+        }
+        return current;
+    }
+
+    /**
      * Returns the state of anti-entropy repairs, and then starts one unless one is running.
      *
      * @param scope what to repair; null to start nothing
      * @throws IllegalStateException if the node cannot repair now, with the reason
      */
     public RepairState repair(final @Nullable RepairScope scope) {
-        final PeerProtocol current = sync;
-        if (current == null || store.isClosed()) {
-            throw new IllegalStateException("does not talk to other members");
-        }
+        final PeerProtocol current = runningSync();
         if (scope != null && ring.standing() != Standing.VOTES) {
             throw new IllegalStateException("lacks data, and gets it back now");
         }

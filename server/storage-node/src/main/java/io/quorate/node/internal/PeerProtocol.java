@@ -1,6 +1,7 @@
 package io.quorate.node.internal;
 
 import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.message.CompactionState;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.message.RepairScope;
@@ -12,6 +13,8 @@ public interface PeerProtocol {
     PeerAnswer answer(PeerCall call);
 
     RepairState repair(@Nullable RepairScope scope);
+
+    CompactionState compact(long beginId, long ringEpoch);
 
     boolean awaitsInit();
 

@@ -8,6 +8,7 @@ import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.WriteMarks;
 import io.quorate.node.internal.message.ClusterHistory;
+import io.quorate.node.internal.message.CompactionState;
 import io.quorate.node.internal.message.PeerAnswer;
 import io.quorate.node.internal.message.PeerCall;
 import io.quorate.node.internal.message.RepairScope;
@@ -173,6 +174,11 @@ public final class StoreSync implements PeerProtocol {
     @Override
     public RepairState repair(final @Nullable RepairScope scope) {
         return machine.repair(scope);
+    }
+
+    @Override
+    public CompactionState compact(final long beginId, final long ringEpoch) {
+        return machine.compact(beginId, ringEpoch);
     }
 
     @Override

@@ -55,13 +55,17 @@ final class ExpirySweep implements Stage {
 
     @Override
     public boolean beginPass(final Members members) {
-        clocksMs = members.ring().nodes().stream()
-                .mapToLong(node -> clockOf(node.name(), members))
-                .toArray();
+        noteClocks(members);
         // No key's replicas can agree on a later time, so a clock that is ahead causes no needless visits.
         final long[] sorted = Arrays.stream(clocksMs).sorted().toArray();
         cursor.beginPass(sorted[sorted.length - 1 - members.ring().replicaCount() / 2]);
         return true;
+    }
+
+    void noteClocks(final Members members) {
+        clocksMs = members.ring().nodes().stream()
+                .mapToLong(node -> clockOf(node.name(), members))
+                .toArray();
     }
 
     private long clockOf(final String member, final Members members) {
@@ -74,6 +78,11 @@ final class ExpirySweep implements Stage {
 
     @Override
     public void clean(final List<PeerEntry> batch, final Members members, final Consumer<Boolean> then) {
+        expire(batch, members, tally -> then.accept(true));
+    }
+
+    /** Takes any records. {@link #noteClocks} must come first. */
+    void expire(final List<PeerEntry> batch, final Members members, final Consumer<StoreTally> then) {
         final List<PeerEntry> expired = new ArrayList<>();
         for (final PeerEntry state : batch) {
             if (state.tombstone() || !AtomicNames.isState(state.key())) {
@@ -86,16 +95,16 @@ final class ExpirySweep implements Stage {
                 store.due().note(state);
             }
         }
-        StoreTally.run(expired, this::expire, tally -> {
+        StoreTally.run(expired, this::replace, tally -> {
             expiredCount.addAndGet(tally.changedCount());
             if (tally.refusedCount() > 0) {
                 expired.forEach(store.due()::note);
             }
-            then.accept(true);
+            then.accept(tally);
         });
     }
 
-    private void expire(final PeerEntry state, final ReplySink sink) {
+    private void replace(final PeerEntry state, final ReplySink sink) {
         store.put(Expiry.tombstoneOf(state.key(), state.timestamp(), state.writerId()), sink);
     }
 

@@ -26,6 +26,7 @@ public final class RepairTally {
     private final long beganMs;
     private final NodeReply noReply = new NodeReply();
     private final AtomicLong missedCount = new AtomicLong();
+    private volatile boolean hasKeptOldValues;
     private long damagedCount;
     private long workNs;
 
@@ -42,6 +43,7 @@ public final class RepairTally {
     void store(final PeerEntry entry, final ReplySink sink) {
         try {
             if (FullShares.of(store.engine()).leavesOut(entry, store)) {
+                hasKeptOldValues = hasKeptOldValues || FullShares.holdsValueOf(entry, store);
                 sink.onReply(noReply);
             } else {
                 put(entry, sink);
@@ -101,6 +103,11 @@ public final class RepairTally {
     /** How often a record could not be replaced, because it is damaged. */
     public long damagedCount() {
         return damagedCount;
+    }
+
+    /** Whether it has left out a record that would have replaced a value. */
+    public boolean hasKeptOldValues() {
+        return hasKeptOldValues;
     }
 
     /** An estimate of this node's processor time. Its peers have spent about as much. */

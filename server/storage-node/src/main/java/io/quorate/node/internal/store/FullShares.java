@@ -48,6 +48,11 @@ public record FullShares(int flags) {
         return heldLength < 0 || (share == SpaceShare.CACHE && heldLength < AtomicStates.valueLength(pulled.value()));
     }
 
+    /** Whether a record that it {@linkplain #leavesOut leaves out} would have replaced a value. */
+    public static boolean holdsValueOf(final PeerEntry pulled, final LocalStore store) {
+        return heldLength(pulled.key(), store) >= 0;
+    }
+
     /** Whether a peer need not even send a record to a store that has listed this version of its key, or none. */
     boolean spares(final byte[] name, final ReplicaReply record, final @Nullable PeerEntry listed) {
         return flags != 0

@@ -17,6 +17,7 @@ import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.WriteMarks;
+import io.quorate.node.internal.message.CompactionState;
 import io.quorate.node.internal.message.RepairScope;
 import io.quorate.node.internal.message.RepairState;
 import io.quorate.node.internal.peer.Handshakes;
@@ -243,6 +244,14 @@ public final class SyncMachine {
             });
         }
         return before;
+    }
+
+    /** Returns the state of the latest compaction, and then begins one with this ID, unless that is 0. */
+    public CompactionState compact(final long beginId, final long ringEpoch) {
+        if (beginId != 0) {
+            peers.after(0, () -> upkeep.compactNow(beginId, ringEpoch, state == VOTING));
+        }
+        return upkeep.compactionState();
     }
 
     // ---- the machine

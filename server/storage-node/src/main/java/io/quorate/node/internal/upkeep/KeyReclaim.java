@@ -14,6 +14,7 @@ import io.quorate.version.Versions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,9 @@ final class KeyReclaim implements KeySweep.Rules {
     private static final Logger LOG = LoggerFactory.getLogger(KeyReclaim.class);
     private static final long MIN_RETRY_NS = 10_000_000_000L;
 
+    /** How many setbacks a sweep bears with while an operator waits for it. */
+    private static final int SETBACKS = 3;
+
     private final LocalStore store;
     private final NodeRing nodeRing;
     private final StoreRoster roster;
@@ -43,6 +47,15 @@ final class KeyReclaim implements KeySweep.Rules {
     private @Nullable KeySweep sweep;
     /** Counts the stops, so that a begin that still waits for the last sweep is dropped after another stop. */
     private int stops;
+
+    // Of the present sweep.
+    private long confirmedCount;
+    private long unconfirmedValueCount;
+
+    /** Who waits for {@link #sweepNow}. */
+    private @Nullable Consumer<@Nullable String> waiter;
+
+    private int setbacksLeft;
 
     KeyReclaim(
             final LocalStore store,
@@ -63,7 +76,12 @@ final class KeyReclaim implements KeySweep.Rules {
     void begin() {
         final int expectedStops = stops + 1;
         stop(() -> {
-            if (expectedStops == stops && afterNs != SyncOptions.NEVER && !ring.isChanging()) {
+            if (expectedStops != stops || ring.isChanging()) {
+                return;
+            }
+            if (waiter != null) {
+                schedule(0);
+            } else if (afterNs != SyncOptions.NEVER) {
                 final long sinceMs = store.wallMs() - nodeRing.state().updatedAtMs();
                 final long sinceNs = TimeUnit.MILLISECONDS.toNanos(Math.max(0, sinceMs));
                 schedule(Math.max(0, afterNs - sinceNs));
@@ -71,7 +89,33 @@ final class KeyReclaim implements KeySweep.Rules {
         });
     }
 
+    /**
+     * Sweeps without the wait. Only while the node serves the current ring.
+     *
+     * @param onEnd gets null, or why values are left
+     */
+    void sweepNow(final Consumer<@Nullable String> onEnd) {
+        waiter = onEnd;
+        setbacksLeft = SETBACKS;
+        begin();
+    }
+
+    /** Nobody waits any more. */
+    void endSweepNow() {
+        waiter = null;
+    }
+
+    private void tellWaiter(final @Nullable String problem) {
+        final Consumer<@Nullable String> told = waiter;
+        waiter = null;
+        if (told != null) {
+            told.accept(problem);
+        }
+    }
+
     private void schedule(final long inNs) {
+        confirmedCount = 0;
+        unconfirmedValueCount = 0;
         final KeySweep next = new KeySweep(store, peers, ring.snapshot(), this);
         sweep = next;
         peers.after(inNs, next::run);
@@ -110,6 +154,12 @@ final class KeyReclaim implements KeySweep.Rules {
 
     @Override
     public boolean confirms(final PeerEntry own, final @Nullable PeerEntry held, final String member, final int slot) {
+        final boolean isConfirmed = hasAsMuch(own, held);
+        unconfirmedValueCount += isConfirmed || own.tombstone() ? 0 : 1;
+        return isConfirmed;
+    }
+
+    private boolean hasAsMuch(final PeerEntry own, final @Nullable PeerEntry held) {
         if (held == null) {
             // The replicas have purged this tombstone already.
             return own.tombstone() && store.grace().isOverFor(own);
@@ -118,7 +168,17 @@ final class KeyReclaim implements KeySweep.Rules {
     }
 
     @Override
+    public boolean onConfirmed(final List<PeerEntry> keys, final int slot) {
+        confirmedCount += keys.size();
+        return true;
+    }
+
+    @Override
     public long retryAfterNs(final String member, final @Nullable PeerAnswer answer) {
+        if (waiter != null && setbacksLeft-- == 0) {
+            tellWaiter("it cannot ask " + member
+                    + " for the keys that it no longer owns: check the network between the nodes");
+        }
         return KeySweep.RETRY_NS;
     }
 
@@ -130,7 +190,19 @@ final class KeyReclaim implements KeySweep.Rules {
                     roster.self().member(),
                     droppedCount);
         }
-        if (hadCandidates) {
+        final boolean hasLeftSome = droppedCount < confirmedCount;
+        if (waiter != null && hasLeftSome && setbacksLeft-- > 0) {
+            schedule(0);
+            return;
+        }
+        if (unconfirmedValueCount > 0) {
+            tellWaiter("it keeps " + unconfirmedValueCount
+                    + " values that it no longer owns, since a replica lacks them: give space to a member"
+                    + " that is nearly full, or else start this one with an empty directory");
+        } else {
+            tellWaiter(hasLeftSome ? "its disk refuses to drop the keys that it no longer owns: see its log" : null);
+        }
+        if (hadCandidates && afterNs != SyncOptions.NEVER) {
             // Sweep again: a replica may have lacked some keys, or late writes may have arrived.
             schedule(Math.max(afterNs, MIN_RETRY_NS));
         }

@@ -81,6 +81,8 @@ final class ReplicaRepair {
     /** So that a lasting fault is logged once, and not every minute. */
     private Map<String, String> lastSkipped = new TreeMap<>();
 
+    private boolean hasKeptOldValues;
+
     private volatile RepairState state = new RepairState(0, false, RepairScope.DEFAULT, 0, 0, 0, List.of());
 
     ReplicaRepair(
@@ -105,6 +107,11 @@ final class ReplicaRepair {
 
     RepairState state() {
         return state;
+    }
+
+    /** Whether the last repair has left a replaced value, for lack of space. */
+    boolean hasKeptOldValues() {
+        return hasKeptOldValues;
     }
 
     /** Starts a repair, unless one is running or members are changing. A running comparison gives way, and a sweep goes on. */
@@ -290,6 +297,8 @@ final class ReplicaRepair {
     }
 
     private void report(final RepairRound ended, final RepairScope scope) {
+        hasKeptOldValues = ended.tally().hasKeptOldValues()
+                || (hasKeptOldValues && !rangeOf(scope).isWholeRing());
         state = new RepairState(
                 state.endedCount() + 1,
                 false,

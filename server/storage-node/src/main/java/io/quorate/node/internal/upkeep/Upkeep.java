@@ -5,6 +5,7 @@ import io.quorate.node.internal.PeerNetwork;
 import io.quorate.node.internal.cleanup.Cleanup;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.message.CompactionState;
 import io.quorate.node.internal.message.RepairScope;
 import io.quorate.node.internal.message.RepairState;
 import io.quorate.node.internal.peer.Peers;
@@ -17,7 +18,7 @@ import java.util.Set;
  * The background work of a store that votes. It first gets the keys that a change of members gives it. Only then does
  * it repair and reclaim. Dead atomic keys have their own schedule.
  *
- * <p><b>Threads.</b> That of the {@link PeerNetwork}, except {@link #repairState}.
+ * <p><b>Threads.</b> That of the {@link PeerNetwork}, except {@link #repairState} and {@link #compactionState}.
  */
 public final class Upkeep {
 
@@ -26,6 +27,7 @@ public final class Upkeep {
     private final ReplicaRepair repair;
     private final RestartComparison afterRestart;
     private final Cleanup cleanup;
+    private final Compaction compaction;
 
     public Upkeep(
             final LocalStore store,
@@ -46,6 +48,7 @@ public final class Upkeep {
                 options);
         this.afterRestart = new RestartComparison(store, ring, peers, repair);
         this.cleanup = new Cleanup(store, history, ring, peers, options.repairEveryNs());
+        this.compaction = new Compaction(store, ring, peers, reclaim, repair::hasKeptOldValues);
         this.move = new RingMove(roster, history, ring, store, peers, options, this::onAllKeys);
     }
 
@@ -82,12 +85,14 @@ public final class Upkeep {
 
     /** Stops all work that drops keys, since a later ring may need them. The callback runs once no key is being dropped. */
     public void pauseForLaterRing(final Runnable callback) {
+        compaction.stop(Compaction.CHANGING);
         afterRestart.stop();
         repair.stop();
         reclaim.stop(callback);
     }
 
     public void stop() {
+        compaction.stop(Compaction.NO_VOTE);
         move.stop();
         cleanup.stop();
         afterRestart.stop();
@@ -102,6 +107,15 @@ public final class Upkeep {
     /** Starts a repair, unless one is running or members are changing. */
     public void repairNow(final RepairScope scope) {
         repair.beginNow(scope);
+    }
+
+    public CompactionState compactionState() {
+        return compaction.state();
+    }
+
+    /** Begins a compaction, in place of any other. Its state tells if it cannot. */
+    public void compactNow(final long id, final long ringEpoch, final boolean votes) {
+        compaction.begin(id, ringEpoch, votes);
     }
 
     /** What a store that has just got its vote reports as its progress. */

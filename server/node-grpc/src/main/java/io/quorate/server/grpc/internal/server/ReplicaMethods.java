@@ -9,9 +9,12 @@ import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.StorageNode;
 import io.quorate.node.internal.Nodes;
+import io.quorate.node.internal.message.CompactionState;
 import io.quorate.node.internal.message.RepairState;
 import io.quorate.proto.v1.AtomicRequest;
 import io.quorate.proto.v1.AtomicResponse;
+import io.quorate.proto.v1.CompactRequest;
+import io.quorate.proto.v1.CompactResponse;
 import io.quorate.proto.v1.GetRingRequest;
 import io.quorate.proto.v1.GetRingResponse;
 import io.quorate.proto.v1.Held;
@@ -29,6 +32,7 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.wire.RingMessages;
 import io.quorate.transport.grpc.internal.wire.RosterMessages;
+import java.util.function.Supplier;
 
 /** The gRPC service {@code quorate.v1.Replica}, for everything that the contract has no method for. */
 public final class ReplicaMethods {
@@ -43,21 +47,40 @@ public final class ReplicaMethods {
                 .addMethod(ReplicaGrpc.getScanMethod(), scans.handler())
                 .addMethod(
                         ReplicaGrpc.getRepairMethod(),
-                        ServerCalls.asyncUnaryCall((request, observer) -> repair(node, request, observer)))
+                        ServerCalls.asyncUnaryCall((request, observer) -> reply(observer, () -> repair(node, request))))
+                .addMethod(
+                        ReplicaGrpc.getCompactMethod(),
+                        ServerCalls.asyncUnaryCall(
+                                (request, observer) -> reply(observer, () -> compact(node, request))))
                 .build();
     }
 
-    private static void repair(
-            final StorageNode node, final RepairRequest request, final StreamObserver<RepairResponse> observer) {
-        final RepairState state;
+    private static <T> void reply(final StreamObserver<T> observer, final Supplier<T> answer) {
+        final T response;
         try {
-            state = Nodes.partsOf(node).repair(request.hasBegin() ? StoreMessages.of(request.getBegin()) : null);
+            response = answer.get();
         } catch (final IllegalStateException | IllegalArgumentException e) {
             observer.onError(
                     Status.FAILED_PRECONDITION.withDescription(e.getMessage()).asRuntimeException());
             return;
         }
-        observer.onNext(RepairResponse.newBuilder()
+        observer.onNext(response);
+        observer.onCompleted();
+    }
+
+    private static CompactResponse compact(final StorageNode node, final CompactRequest request) {
+        final CompactionState state = Nodes.partsOf(node).compact(request.getBeginId(), request.getRingEpoch());
+        return CompactResponse.newBuilder()
+                .setId(state.id())
+                .setRunning(state.isRunning())
+                .setProblem(state.problem())
+                .build();
+    }
+
+    private static RepairResponse repair(final StorageNode node, final RepairRequest request) {
+        final RepairState state =
+                Nodes.partsOf(node).repair(request.hasBegin() ? StoreMessages.of(request.getBegin()) : null);
+        return RepairResponse.newBuilder()
                 .setEndedCount(state.endedCount())
                 .setRunning(state.isRunning())
                 .setRange(StoreMessages.of(state.scope()))
@@ -65,8 +88,7 @@ public final class ReplicaMethods {
                 .setByteCount(state.byteCount())
                 .setDamagedCount(state.damagedCount())
                 .addAllSkipped(state.skipped())
-                .build());
-        observer.onCompleted();
+                .build();
     }
 
     /** The identity of the answering node. */
