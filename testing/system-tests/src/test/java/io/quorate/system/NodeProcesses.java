@@ -127,7 +127,7 @@ public final class NodeProcesses implements AutoCloseable {
         return rerouted(client(), address(number), address(COUNT));
     }
 
-    static QuorateClientBuilder rerouted(final QuorateClientBuilder client, final String from, final String to) {
+    public static QuorateClientBuilder rerouted(final QuorateClientBuilder client, final String from, final String to) {
         return client.transport(new ReroutedTransport(
                 NodeTransport.chosen().create(Duration.ofSeconds(60), null, null),
                 address -> address.equals(from) ? to : address));

@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
             ReweightCommand.class,
             RezoneCommand.class,
             RepairCommand.class,
+            CompactCommand.class,
             RestoreCommand.class,
             ResetClockCommand.class,
             ResumeCommand.class,

@@ -11,12 +11,10 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ringsource.internal.RingSource;
 import io.quorate.server.grpc.internal.calls.RepairCalls;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -37,8 +35,6 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RepairCommand implements Callable<Integer> {
 
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
-    private static final long POLL_INTERVAL_MS = 500;
     private static final Pattern RANGE = Pattern.compile("(\\p{XDigit}{1,16})-(\\p{XDigit}{1,16})");
 
     @Spec
@@ -75,7 +71,7 @@ public final class RepairCommand implements Callable<Integer> {
         }
         boolean ok = true;
         try (RingSource opened = source.open();
-                MemberFinder finder = access.open(opened, ANSWER_TIMEOUT)) {
+                MemberFinder finder = access.open(opened, Repairs.ANSWER_TIMEOUT)) {
             for (final NodeDescriptor node : members) {
                 if (names.isEmpty()
                         || names.stream().anyMatch(name -> MemberCommand.indexOf(List.of(node), name) == 0)) {
@@ -111,7 +107,7 @@ public final class RepairCommand implements Callable<Integer> {
                 .orElseThrow()
                 .calls()
                 .repairs()) {
-            state = repair(calls, scope);
+            state = Repairs.run(calls, scope);
         } catch (final IOException e) {
             say(node.name() + " was not repaired: " + e.getMessage());
             return false;
@@ -123,27 +119,6 @@ public final class RepairCommand implements Callable<Integer> {
             say(node.name() + " has damaged records: start it with an empty directory");
         }
         return state.skipped().isEmpty() && state.damagedCount() == 0;
-    }
-
-    /** Waits for a repair that starts after this call. One that is already running may be past the missing keys. */
-    private static RepairState repair(final RepairCalls calls, final RepairScope scope)
-            throws IOException, InterruptedException {
-        final RepairState before = calls.ask(scope, ANSWER_TIMEOUT);
-        final long wantedCount = before.endedCount() + (before.isRunning() ? 2 : 1);
-        while (true) {
-            TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
-            final RepairState state = calls.ask(null, ANSWER_TIMEOUT);
-            if (state.endedCount() < before.endedCount()) {
-                throw new IOException("the node has been restarted meanwhile");
-            }
-            // Another caller may have started a repair of a different range first.
-            if (state.endedCount() >= wantedCount && state.scope().equals(scope)) {
-                return state;
-            }
-            if (!state.isRunning()) {
-                calls.ask(scope, ANSWER_TIMEOUT);
-            }
-        }
     }
 
     private void say(final String text) {

@@ -23,16 +23,32 @@ final class Pace {
     private long dueNs = System.nanoTime();
     private long count;
 
+    /** For picocli. */
+    Pace() {}
+
+    /** Without a limit, for a command that has no such option. */
+    Pace(final CommandSpec spec) {
+        this.spec = spec;
+    }
+
     @Option(
             names = "--rate",
             paramLabel = "KEYS",
             converter = Numbers.Real.class,
-            description = "Most keys per second, also counting those that are passed over (default: no limit).")
+            description =
+                    "Most keys per second, also counting those that are passed over (default: no limit, but for an import from Redis).")
     void rate(final double keysPerS) {
         if (keysPerS < 1) {
             throw new UsageError(spec, "--rate=" + Numbers.text(keysPerS) + " must be 1 or more");
         }
-        intervalNs = (long) (TimeUnit.SECONDS.toNanos(1) / keysPerS);
+        intervalNs = Math.max(1, (long) (TimeUnit.SECONDS.toNanos(1) / keysPerS));
+    }
+
+    /** Unless {@code --rate} is given. */
+    void limitByDefault(final int keysPerS) {
+        if (intervalNs == 0) {
+            rate(keysPerS);
+        }
     }
 
     /** Counts a key, and waits for its turn. */
