@@ -3,8 +3,10 @@ package io.quorate.load.internal.plugin;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetEvents;
+import io.quorate.target.TargetException;
 import io.quorate.target.TargetOption;
 import io.quorate.target.TargetProvider;
+import io.quorate.target.internal.KeySource;
 import io.quorate.url.internal.NearNames;
 import java.time.Duration;
 import java.util.HashMap;
@@ -82,27 +84,53 @@ public final class PluginName {
      */
     public Target create(
             final Duration timeout, final Duration connectTimeout, final int maxInFlight, final TargetEvents events) {
-        final Map<String, String> own = new HashMap<>(url.options());
-        CommonOptions.ALL.forEach(option -> own.remove(option.name()));
         try {
-            return PluginTarget.create(
-                    provider,
-                    new TargetConfig(
-                            url.scheme(),
-                            url.servers(),
-                            url.path(),
-                            own,
-                            url.user(),
-                            password,
-                            tls,
-                            timeout,
-                            connectTimeout,
-                            maxInFlight,
-                            events,
-                            CommonOptions.passwordFile(url.options())));
+            return PluginTarget.create(provider, configOf(timeout, connectTimeout, maxInFlight, events));
         } catch (final IllegalArgumentException e) {
             throw url.withoutSecret(e);
         }
+    }
+
+    /**
+     * Finds the servers, to read their keys.
+     *
+     * @param connectTimeout the longest that connecting may take
+     * @throws IllegalArgumentException if an option is not valid, or the plugin cannot read keys
+     */
+    public KeySource openSource(final Duration connectTimeout) throws TargetException, InterruptedException {
+        if (!(provider instanceof KeySource.Provider sources)) {
+            throw new IllegalArgumentException(
+                    "the keys of " + url.scheme() + ":// cannot be read: name a Redis or Valkey, or a file");
+        }
+        final Thread thread = Thread.currentThread();
+        final ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(provider.getClass().getClassLoader());
+        try {
+            return sources.open(configOf(connectTimeout, connectTimeout, 1, TargetEvents.NONE));
+        } catch (final IllegalArgumentException e) {
+            throw url.withoutSecret(e);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
+    private TargetConfig configOf(
+            final Duration timeout, final Duration connectTimeout, final int maxInFlight, final TargetEvents events) {
+        final Map<String, String> own = new HashMap<>(url.options());
+        CommonOptions.ALL.forEach(option -> own.remove(option.name()));
+        return new TargetConfig(
+                url.scheme(),
+                url.servers(),
+                url.path(),
+                own,
+                url.user(),
+                password,
+                tls,
+                timeout,
+                connectTimeout,
+                maxInFlight,
+                events,
+                CommonOptions.passwordFile(url.options()));
     }
 
     @Override

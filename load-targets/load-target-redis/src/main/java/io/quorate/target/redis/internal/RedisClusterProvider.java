@@ -3,17 +3,20 @@ package io.quorate.target.redis.internal;
 import io.quorate.redis.internal.RedisServer;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
+import io.quorate.target.TargetException;
 import io.quorate.target.TargetOption;
 import io.quorate.target.TargetProvider;
+import io.quorate.target.internal.KeySource;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /**
  * Makes targets for Redis and Valkey in cluster mode.
  *
  * <p><b>Threads.</b> Stateless. <b>Errors.</b> As {@link TargetProvider#create}.
  */
-public final class RedisClusterProvider implements TargetProvider {
+public final class RedisClusterProvider implements TargetProvider, KeySource.Provider {
     static final String PROMISES = "linearizable, so writes that a failover loses are violations; eventual with"
             + " replica-reads=true, or if a primary deletes keys when its memory is full, or does not tell";
 
@@ -50,6 +53,16 @@ public final class RedisClusterProvider implements TargetProvider {
 
     @Override
     public Target create(final TargetConfig config) {
+        return new RoutedTarget(config, topologyOf(config));
+    }
+
+    @Override
+    public KeySource open(final TargetConfig config) throws TargetException, InterruptedException {
+        RedisSource.checkOptions(config);
+        return RedisSource.open(config, topologyOf(config).get());
+    }
+
+    private static Supplier<Topology> topologyOf(final TargetConfig config) {
         if (!config.path().isEmpty() && !config.path().equals("0")) {
             throw new IllegalArgumentException(
                     config.scheme() + ":// uses only database 0: leave out the path /" + config.path());
@@ -57,6 +70,6 @@ public final class RedisClusterProvider implements TargetProvider {
         final List<RedisServer> seeds = config.servers().stream()
                 .map(address -> RedisTargetProvider.server(config, address, 0))
                 .toList();
-        return new RoutedTarget(config, () -> new ClusterTopology(config, seeds));
+        return () -> new ClusterTopology(config, seeds);
     }
 }

@@ -3,19 +3,22 @@ package io.quorate.target.redis.internal;
 import io.quorate.redis.internal.RedisServer;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
+import io.quorate.target.TargetException;
 import io.quorate.target.TargetOption;
 import io.quorate.target.TargetProvider;
+import io.quorate.target.internal.KeySource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /**
  * Makes targets for the Redis or Valkey servers that Sentinels watch.
  *
  * <p><b>Threads.</b> Stateless. <b>Errors.</b> As {@link TargetProvider#create}.
  */
-public final class RedisSentinelProvider implements TargetProvider {
+public final class RedisSentinelProvider implements TargetProvider, KeySource.Provider {
     private static final int DEFAULT_PORT = 26_379;
     private static final TargetOption DB = new TargetOption("db", "0", "Number of the database.");
     private static final TargetOption USER =
@@ -62,6 +65,16 @@ public final class RedisSentinelProvider implements TargetProvider {
 
     @Override
     public Target create(final TargetConfig config) {
+        return new RoutedTarget(config, topologyOf(config));
+    }
+
+    @Override
+    public KeySource open(final TargetConfig config) throws TargetException, InterruptedException {
+        RedisSource.checkOptions(config);
+        return RedisSource.open(config, topologyOf(config).get());
+    }
+
+    private static Supplier<Topology> topologyOf(final TargetConfig config) {
         if (config.path().isEmpty()) {
             throw new IllegalArgumentException(
                     "the name of the primary is missing: add it as the path, for example " + config + "/mymaster");
@@ -72,7 +85,7 @@ public final class RedisSentinelProvider implements TargetProvider {
         final List<RedisServer> sentinels = config.servers().stream()
                 .map(address -> sentinel(config, RedisServer.parse(address), like))
                 .toList();
-        return new RoutedTarget(config, () -> new SentinelTopology(config, sentinels, like));
+        return () -> new SentinelTopology(config, sentinels, like);
     }
 
     private static RedisServer sentinel(final TargetConfig config, final RedisServer at, final RedisServer like) {

@@ -4,8 +4,10 @@ import io.quorate.redis.internal.RedisServer;
 import io.quorate.redis.internal.RedisTls;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
+import io.quorate.target.TargetException;
 import io.quorate.target.TargetOption;
 import io.quorate.target.TargetProvider;
+import io.quorate.target.internal.KeySource;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -14,7 +16,7 @@ import java.util.OptionalInt;
  *
  * <p><b>Threads.</b> Stateless. <b>Errors.</b> As {@link TargetProvider#create}.
  */
-public final class RedisTargetProvider implements TargetProvider {
+public final class RedisTargetProvider implements TargetProvider, KeySource.Provider {
     static final TargetOption DB =
             new TargetOption("db", "0", "Number of the database. redis://host/2 means the same as redis://host?db=2.");
     static final TargetOption CONNECTIONS = new TargetOption(
@@ -95,6 +97,18 @@ public final class RedisTargetProvider implements TargetProvider {
             throw new IllegalArgumentException("client=lettuce does not know replicas: leave out replica-reads");
         }
         return new LettuceTarget(config, servers, connections);
+    }
+
+    @Override
+    public KeySource open(final TargetConfig config) throws TargetException, InterruptedException {
+        RedisSource.checkOptions(config);
+        if (config.servers().size() != 1) {
+            throw new IllegalArgumentException(
+                    config.scheme() + ":// takes one server: for a Redis Cluster, use redis-cluster://");
+        }
+        return RedisSource.open(
+                config,
+                new SingleTopology(config, server(config, config.servers().get(0), database(config))));
     }
 
     static RedisServer server(final TargetConfig config, final String text, final int database) {
