@@ -118,6 +118,9 @@ final class UrlTarget {
                 && target.takesVariable(option)) {
             return expand(program, withTarget(args, start, variable.strip()));
         }
+        if (text == null && target.command.name().equals("import") && target.given.containsKey("--dry-run")) {
+            return withTarget(args, start, "");
+        }
         if (text == null
                 || Scheme.of(text) == null
                 || target.given.containsKey("--help")

@@ -199,7 +199,7 @@ public final class ExportCommand extends ListingCommand {
         if (atomicCount > 0) {
             pace.say(
                     "an import creates the atomic keys that are absent, so a deleted session or token returns. With --overwrite it takes"
-                            + " them only with " + Importer.REWIND
+                            + " them only with " + KeyWrites.REWIND
                             + ", and then a counter hands out its numbers a second time."
                             + " To leave them out, pass the file through jq -c 'select((.key or .keyBase64) and ((.atomic or .transactional) | not))'");
         }

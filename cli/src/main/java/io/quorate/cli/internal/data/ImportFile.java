@@ -3,11 +3,9 @@ package io.quorate.cli.internal.data;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
-import io.quorate.error.ValidationException;
 import io.quorate.load.internal.file.Compression;
 import io.quorate.load.internal.file.Lines;
 import io.quorate.load.internal.file.SavedText;
-import io.quorate.transactions.internal.Limits;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.validation.internal.KeyText;
 import java.io.IOException;
@@ -31,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class ImportFile {
     private static final Set<String> FIELDS = Set.of(
             "key", "keyBase64", "value", "valueBase64", "atomic", "transactional", "expires", "written", "version");
-    private static final Instant TOO_LATE = Instant.parse("3000-01-01T00:00:00Z");
     private static final String PARTS =
             "export again; to import a part on purpose, pass it through jq -c 'select(.key or .keyBase64)'";
 
@@ -51,14 +48,15 @@ final class ImportFile {
 
     private final String name;
     private final Lines lines;
-    private final KeyValuePolicy policy;
+    private final ItemRules rules;
     private long countSinceHeader = OUTSIDE;
     private boolean isEmpty = true;
+    private boolean canGoOn;
 
     /** The caller closes the stream. */
     ImportFile(final String name, final InputStream bytes, final KeyValuePolicy policy) throws IOException {
         this.name = name;
-        this.policy = policy;
+        this.rules = new ItemRules(policy);
         try {
             this.lines = new Lines(
                     name,
@@ -73,6 +71,11 @@ final class ImportFile {
         return lines.number();
     }
 
+    /** After an error of {@link #next}: whether that concerns only its line. */
+    boolean canGoOn() {
+        return canGoOn;
+    }
+
     /** Returns null at the end of a whole file. */
     @Nullable
     Item next() throws IOException {
@@ -81,14 +84,19 @@ final class ImportFile {
                 continue;
             }
             isEmpty = false;
+            // Until it is known as the first or the last line of an export, it counts as a key, even a bad one.
+            canGoOn = true;
+            final long countBefore = countSinceHeader;
+            countSinceHeader += countSinceHeader == OUTSIDE ? 0 : 1;
             final Map<String, String> fields = fieldsOf(line);
             final boolean hasKey = fields.containsKey("key") || fields.containsKey("keyBase64");
             if (!hasKey && fields.containsKey("format")) {
+                canGoOn = false;
                 onHeader(fields);
             } else if (!hasKey && fields.containsKey("end")) {
-                onTrailer(fields);
+                countSinceHeader = OUTSIDE;
+                onTrailer(fields, countBefore);
             } else {
-                countSinceHeader += countSinceHeader == OUTSIDE ? 0 : 1;
                 return itemOf(fields);
             }
         }
@@ -102,6 +110,7 @@ final class ImportFile {
     }
 
     private @Nullable String nextLine() throws IOException {
+        canGoOn = false;
         try {
             return lines.next();
         } catch (final IOException e) {
@@ -124,15 +133,13 @@ final class ImportFile {
         countSinceHeader = 0;
     }
 
-    private void onTrailer(final Map<String, String> fields) throws IOException {
-        if (countSinceHeader == OUTSIDE) {
+    private void onTrailer(final Map<String, String> fields, final long count) throws IOException {
+        if (count == OUTSIDE) {
             throw bad("the start of this export is cut off: " + PARTS);
         }
-        if (!Long.toString(countSinceHeader).equals(fields.get("count"))) {
-            throw bad("the export had " + shown(fields.get("count")) + " keys, but " + countSinceHeader + " are here: "
-                    + PARTS);
+        if (!Long.toString(count).equals(fields.get("count"))) {
+            throw bad("the export had " + shown(fields.get("count")) + " keys, but " + count + " are here: " + PARTS);
         }
-        countSinceHeader = OUTSIDE;
     }
 
     /** Numbers and booleans become their text. A field that is null counts as absent. */
@@ -179,18 +186,20 @@ final class ImportFile {
         }
         final byte[] key = bytesOf(fields, "key");
         final byte[] value = bytesOf(fields, "value");
-        check(policy.validateKey(key, 0, key.length), key.length > policy.maxKeyBytes(), "max-key-bytes");
-        check(policy.validateValue(value, 0, value.length), value.length > policy.maxValueBytes(), "max-value-bytes");
         final Item.Kind kind = kindOf(fields);
-        if (kind == Item.Kind.TRANSACTIONAL) {
-            checkTransactional(key, value);
-        }
         final String expires = fields.get("expires");
         if (expires != null && kind != Item.Kind.ATOMIC) {
             throw bad("only atomic keys expire: " + (kind == Item.Kind.PLAIN ? "add \"atomic\":true, or " : "")
                     + "remove expires");
         }
-        return new Item(kind, key, value, null, expires == null ? null : timeOf(expires));
+        final Item item = new Item(kind, key, value, null, expires == null ? null : timeOf(expires));
+        try {
+            rules.checkName(key, kind);
+            rules.checkValue(item);
+        } catch (final Obstacle e) {
+            throw bad(String.valueOf(e.getMessage()));
+        }
+        return item;
     }
 
     private Item.Kind kindOf(final Map<String, String> fields) throws IOException {
@@ -210,21 +219,6 @@ final class ImportFile {
             case "false" -> false;
             default -> throw bad(field + " is " + shown(fields.get(field)) + ": write true or false");
         };
-    }
-
-    private void checkTransactional(final byte[] key, final byte[] value) throws IOException {
-        final Limits limits = new Limits(policy);
-        try {
-            limits.checkValue(limits.keyOf(key), value);
-        } catch (final ValidationException e) {
-            throw bad(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void check(final @Nullable String problem, final boolean isTooLong, final String limit) throws IOException {
-        if (problem != null) {
-            throw bad(problem + (isTooLong ? "; if the servers allow more, add " + limit + " to the URL" : ""));
-        }
     }
 
     private byte[] bytesOf(final Map<String, String> fields, final String field) throws IOException {
@@ -249,18 +243,12 @@ final class ImportFile {
     }
 
     private Instant timeOf(final String text) throws IOException {
-        final Instant time;
         try {
-            time = OffsetDateTime.parse(text.replaceFirst("(?<=^[0-9-]{10}) ", "T"), TIME)
+            return OffsetDateTime.parse(text.replaceFirst("(?<=^[0-9-]{10}) ", "T"), TIME)
                     .toInstant();
         } catch (final DateTimeParseException e) {
             throw bad("expires is " + shown(text) + ": write a time with its zone, like 2031-05-06T07:08:09Z");
         }
-        if (!time.isBefore(TOO_LATE)) {
-            throw bad(
-                    "expires is " + time + ", and must be before " + TOO_LATE + ": leave it out for a key that stays");
-        }
-        return time;
     }
 
     private static String shown(final @Nullable String text) {

@@ -45,7 +45,8 @@ public final class SafeText {
         return out.toString();
     }
 
-    private static @Nullable String decode(final byte[] bytes) {
+    /** Returns null unless the bytes are UTF-8. */
+    static @Nullable String decode(final byte[] bytes) {
         final String text = new String(bytes, StandardCharsets.UTF_8);
         return text.indexOf(REPLACEMENT) < 0 || Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8))
                 ? text

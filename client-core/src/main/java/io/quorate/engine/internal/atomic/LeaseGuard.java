@@ -35,7 +35,7 @@ public final class LeaseGuard {
     }
 
     /** Null if an ordinary change may write this value. One in the form of a lease could not be deleted, and no scan would show it. */
-    static @Nullable QuorateException refusalOf(final byte[] key, final byte[] value) {
+    public static @Nullable QuorateException refusalOf(final byte[] key, final byte[] value) {
         return LeaseValue.hasFormOfLease(value)
                 ? new ValidationException(
                         "the value for atomic key \"" + KeyText.of(key) + "\" has the form of a lease, \""

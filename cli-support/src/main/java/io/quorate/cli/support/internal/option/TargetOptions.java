@@ -37,6 +37,11 @@ public final class TargetOptions {
 
     private int inFlightPerNode = 16;
 
+    /** False for a command line that needs no cluster, and names none. */
+    public boolean isGiven() {
+        return !target.isEmpty();
+    }
+
     /** Connects for so many operations at once, on keys and values of any bytes. */
     public QuorateClient connectForMany(final ClientOptions options, final int operations) {
         // The slowest replica's requests outlast their operations.
