@@ -89,6 +89,7 @@ public final class CompactCommand implements Callable<Integer> {
                 hasAtomicKeys.compareAndSet(false, member.calls().describe().hasAtomicKeys());
             });
             if (hasAtomicKeys.get()) {
+                say("looking for transactions that dead clients have left");
                 Settling.run(client, options, spec);
             }
             // All of them first: a member drops a key that it no longer owns only if each replica is as new.

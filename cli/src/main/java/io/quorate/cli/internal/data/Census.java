@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** What a dry run would write, by type. */
-final class Census {
+final class Census implements SourceScan.Sink {
     // What a key takes beside its name and value, as docs/capacity.md counts it.
     private static final int PLAIN_BYTES = 64;
     private static final int ATOMIC_BYTES = 130;
@@ -17,6 +17,7 @@ final class Census {
     private static final double MEGABYTE = 1e6;
 
     private final Map<String, Row> byType = new TreeMap<>();
+    private final Map<String, Long> leftOutCounts = new TreeMap<>();
     private long storedBytes;
     private long promiseBytes;
 
@@ -26,7 +27,13 @@ final class Census {
         }
     }
 
-    void add(final String type, final Item item) {
+    @Override
+    public void onLeftOut(final String type) {
+        leftOutCounts.merge(type, 1L, Long::sum);
+    }
+
+    @Override
+    public void onKey(final String type, final Item item) {
         final long bytes = (long) item.key().length + item.value().length;
         byType.merge(type, new Row(1, bytes), Row::plus);
         storedBytes += bytes + (item.kind() == Item.Kind.PLAIN ? PLAIN_BYTES : ATOMIC_BYTES);
@@ -38,6 +45,8 @@ final class Census {
         byType.forEach((type, row) -> lines.add(String.format(Locale.ROOT, LINE, type, row.keys, row.bytes)));
         final Row total = byType.values().stream().reduce(new Row(0, 0), Row::plus);
         lines.add(String.format(Locale.ROOT, LINE, "(total)", total.keys, total.bytes));
+        leftOutCounts.forEach(
+                (type, count) -> lines.add(String.format(Locale.ROOT, "%-14s %,13d %17s", type, count, "left out")));
         lines.add("each copy of these keys takes about " + megabytes(storedBytes) + " before compression"
                 + (promiseBytes == 0 ? "" : ", and " + megabytes(promiseBytes) + " more for the first minutes")
                 + "; with three members, each holds one");

@@ -47,7 +47,7 @@ final class FileImport {
                 if (item != null && mode == KeyWrites.Mode.OVERWRITE_PLAIN && item.kind() != Item.Kind.PLAIN) {
                     leftOutCount++;
                 } else if (item != null) {
-                    census.add(item.kind().toString(), item);
+                    census.onKey(item.kind().toString(), item);
                 }
             } catch (final IOException e) {
                 out.accept(String.valueOf(e.getMessage()));

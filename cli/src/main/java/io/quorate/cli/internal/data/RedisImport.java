@@ -63,7 +63,7 @@ final class RedisImport {
         repeat(() -> {
             final Census census = new Census();
             final SourceScan scan = newScan(0);
-            scan.run(this::step, census::add);
+            scan.run(this::step, census);
             return () -> {
                 out.accept(census.text());
                 scan.requireAll();

@@ -49,8 +49,7 @@ final class RedisImportOptions {
             paramLabel = "CAUSE,...",
             split = ",",
             hideParamSyntax = true,
-            description =
-                    "From Redis: leave out the keys that would fail for their type, size, binary fields, expiry, name, or a reserved value: ${COMPLETION-CANDIDATES}.")
+            description = "From Redis: leave out the keys that would fail for these causes:  ${COMPLETION-CANDIDATES}.")
     private List<Obstacle.Kind> skipped = List.of();
 
     @Option(

@@ -3,6 +3,7 @@ package io.quorate.cli.internal.data;
 import io.quorate.cli.support.internal.option.Numbers;
 import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
+import io.quorate.internal.net.PeerText;
 import io.quorate.target.internal.KeySource;
 import io.quorate.target.internal.SourceKey;
 import io.quorate.validation.internal.KeyText;
@@ -25,6 +26,11 @@ final class SourceScan {
     /** Gets the keys. */
     interface Sink {
         void onKey(String type, Item item);
+
+        /** For each key with a valid name that cannot be copied. */
+        default void onLeftOut(final String type) {
+            // Only a dry run counts them by type.
+        }
 
         /** For a key with a valid name that {@code --skip} leaves out. */
         default void onSkipped(final byte[] name) {
@@ -83,6 +89,7 @@ final class SourceScan {
             sink.onKey(key.type(), values.itemOf(key, name));
         } catch (final Obstacle e) {
             note(key.name(), e);
+            sink.onLeftOut(PeerText.clean(key.type()));
             if (skipped.contains(e.kind())) {
                 sink.onSkipped(name);
             }

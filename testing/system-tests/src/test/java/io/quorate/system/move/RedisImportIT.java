@@ -144,6 +144,7 @@ final class RedisImportIT {
             assertEquals(mode.isEmpty(), client.atomic().get("good").found());
         }
 
+        imports.run("--dry-run --skip=type " + line).expect(1, "(?s)string +2 .*hash +2 +left out.*zset +1 +left out");
         assertFalse(RedisServers.call(redis, "INFO commandstats").contains("hgetall"));
         assertEquals("first", textOf("users/1"));
         imports.run("--skip=type,size,binary,expiry,name " + line).expect(0, "--skip size leaves out 3 keys");
