@@ -57,7 +57,7 @@ jobs:
       fail-fast: false
       matrix:
         suite: [seeds, atomic-seeds, purge-seeds, lent-seeds, write-seeds, batch-seeds, near-seeds, scan-seeds, set-seeds, catch-up-seeds, transactions, window-seeds, orders, consistency, atomic, atomic-redis, redis, crashes, atomic-crashes, transfers, operator,
-                redis-operator, soak, scale, growth, catch-up, export, turnover, fuzzing, races, callers, cassandra, mutation]
+                redis-operator, soak, scale, growth, catch-up, export, redis-import, turnover, fuzzing, races, callers, cassandra, mutation]
     uses: ./.github/workflows/script.yml
     with:
       name: ${{ matrix.suite }}
