@@ -65,12 +65,17 @@ public final class SettlingWalk implements Walk {
                         new FoundKey(true, found.key(), bytes, bytes.length, found.version(), found.expiresAtMs())));
     }
 
+    /** A live attempt ends its claims itself, and may take longer than the scan has. */
     private CompletableFuture<Cell> clear(final Key key, final Cell cell, final Deadline deadline) {
         final Claim claim = cell.claim();
+        final Waiter waiter = new Waiter(deadline);
         final CompletableFuture<Cell> free = claim == null
                 ? CompletableFuture.completedFuture(cell)
                 : claims.whenFree(
-                        key, UnaryOperator.identity(), now -> !now.isClaimedBy(claim.id()), new Waiter(deadline));
+                        key,
+                        UnaryOperator.identity(),
+                        now -> !now.isClaimedBy(claim.id()) || waiter.hasSeenRenewal(),
+                        waiter);
         return free.thenCompose(now -> now.commits().isEmpty() ? free : claims.finish(key, now.commits(), deadline));
     }
 

@@ -29,6 +29,7 @@ final class Waiter {
     private final Map<UUID, Sign> lastSigns = new HashMap<>();
     private int highestAgeMs;
     private boolean mustHoldBack;
+    private boolean hasSeenRenewal;
     private int pauseCount;
 
     /** The age that an attempt has last told, and the waiter's own when it first saw that. */
@@ -65,12 +66,23 @@ final class Waiter {
     }
 
     private Sign watch(final Claim claim, final int ageMs) {
-        if (!lastSigns.containsKey(claim.id())) {
+        final Sign last = lastSigns.get(claim.id());
+        if (last == null) {
             highestAgeMs = Math.max(highestAgeMs, claim.ageMs());
             mustHoldBack = true;
+        } else if (claim.ageMs() > last.toldAgeMs) {
+            hasSeenRenewal = true;
+        } else {
+            return last;
         }
-        return lastSigns.merge(
-                claim.id(), new Sign(claim.ageMs(), ageMs), (last, now) -> now.toldAgeMs > last.toldAgeMs ? now : last);
+        final Sign now = new Sign(claim.ageMs(), ageMs);
+        lastSigns.put(claim.id(), now);
+        return now;
+    }
+
+    /** Whether an attempt has shown that it lives. */
+    synchronized boolean hasSeenRenewal() {
+        return hasSeenRenewal;
     }
 
     /**

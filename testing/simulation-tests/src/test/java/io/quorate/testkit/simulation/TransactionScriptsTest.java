@@ -177,6 +177,15 @@ final class TransactionScriptsTest {
         assertTrue(roundTripsOf(next) * crowd.roundTripNs < Crowd.SECOND_NS);
     }
 
+    @Test
+    void shouldScanPastALiveClientWhenItsFunctionIsSlow() {
+        start(2);
+        hangAfterALoss(1);
+
+        assertEquals(Map.of("a", "99", "b", "101"), crowd.await(clients.get(0).scan()));
+        assertEquals(2, crowd.await(clients.get(0).unsettled()).size());
+    }
+
     /** The client then has claims on both accounts, and a minute left. */
     private void hangAfterALoss(final int client) {
         final Run run = clients.get(client).newRun(60 * Crowd.SECOND_NS);
