@@ -92,6 +92,7 @@ final class EveryCommandIT {
             new Row("cluster reset-clock", "--yes", ALL, "nothing was changed"),
             new Row("cluster status", "{ring}", ALL, "up, epoch"),
             new Row("cluster repair", "{ring}", ALL, "had missed"),
+            new Row("cluster compact", "", ALL, "no member's files have"),
             new Row("cluster add", "{ring} --zone=zone-{number} {3}", ALL, "4 members"),
             new Row("cluster remove", "{ring} {2}", ALL, "3 members"),
             new Row("cluster replace", "{ring} {3} {2}", ALL, "3 members"),
@@ -179,7 +180,7 @@ final class EveryCommandIT {
 
             for (final Row row :
                     Stream.concat(ON_BOTH.stream(), ON_NODES.stream()).toList()) {
-                if (row.command().matches("ring|top|put|get|export|cluster (reset-clock|repair|add|remove)")) {
+                if (row.command().matches("ring|top|put|get|export|cluster (reset-clock|repair|compact|add|remove)")) {
                     check(row, Situation.FOREIGN_CLUSTER_AT_THE_NAMES);
                 }
             }
