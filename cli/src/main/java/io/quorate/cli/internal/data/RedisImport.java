@@ -100,11 +100,12 @@ final class RedisImport {
             }
             pass.importer().finish();
             return () -> {
-                pass.report();
-                scan.requireAll();
+                // Also if some keys have failed: the user may cut over without them.
                 if (!options.verifies() && !scan.isEmpty()) {
                     ledger.note(true);
                 }
+                pass.report();
+                scan.requireAll();
             };
         });
     }

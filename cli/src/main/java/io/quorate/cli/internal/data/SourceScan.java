@@ -127,7 +127,7 @@ final class SourceScan {
                     Numbers.counted(failedCount, "key")
                             + " cannot be copied: change or delete them in Redis, or add --skip "
                             + String.join(",", failing)
-                            + " to leave them out. No copy is complete before that, so do not cut over");
+                            + " to leave them out");
         }
     }
 }

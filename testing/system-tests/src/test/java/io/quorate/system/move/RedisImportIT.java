@@ -131,6 +131,7 @@ final class RedisImportIT {
                 "CONFIG RESETSTAT");
         final String line = "--rename=user:=users/ " + source;
 
+        imports.run("--dry-run --skip=type " + line).expect(1, "(?s)string +2 .*hash +2 +left out.*zset +1 +left out");
         for (final String mode : List.of("--dry-run ", "")) {
             final Cli.Result result = imports.run(mode + line)
                     .expect(1, "12 keys cannot be copied.*--skip type,size,binary,expiry,name ");
@@ -144,10 +145,11 @@ final class RedisImportIT {
             assertEquals(mode.isEmpty(), client.atomic().get("good").found());
         }
 
-        imports.run("--dry-run --skip=type " + line).expect(1, "(?s)string +2 .*hash +2 +left out.*zset +1 +left out");
         assertFalse(RedisServers.call(redis, "INFO commandstats").contains("hgetall"));
         assertEquals("first", textOf("users/1"));
-        imports.run("--skip=type,size,binary,expiry,name " + line).expect(0, "--skip size leaves out 3 keys");
+        imports.run("--skip=type,size,binary,expiry,name " + line).expect(2, "add --overwrite-newer-writes");
+        imports.run("--overwrite-newer-writes --skip=type,size,binary,expiry,name " + line)
+                .expect(0, "--skip size leaves out 3 keys");
         imports.run("--verify --skip=type,size,binary,expiry,name " + line).expect(0, "2 keys had the same");
         imports.run("--verify " + line).expect(1, "12 keys cannot be copied");
     }
