@@ -103,6 +103,7 @@ class ExitCodesTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldSayThatAPromiseWasBrokenBeforeWhatWasMissed() throws IOException {
         final Path out = temp.resolve("run");
         try (TestNodes nodes = TestNodes.faulty(3, ForgetfulEngine::new)) {

@@ -55,6 +55,7 @@ class FileSettingsTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldRunTheSameLoadWhenAnOptionThatAUrlHasTooIsInAFile() throws IOException {
         final OptionValues values = new OptionValues(temp);
         for (final String option : OptionValues.options("load")) {

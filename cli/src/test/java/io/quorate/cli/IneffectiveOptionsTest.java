@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,8 @@ class IneffectiveOptionsTest {
             sweep --closed=1,2                      | settle       | 9s
             run --target=memory://open:1 PLUGIN     | consistency  | eventual
             """)
+    @Tag("slow")
+    @Tag("full")
     void shouldRefuseOnlyTheCommandLineWhenALoadLeavesAnOptionWithoutEffect(
             final String load, final String option, final String value) throws IOException {
         final Path trace = Files.writeString(temp.resolve("trace"), "0,set,a,64\n");

@@ -27,6 +27,7 @@ class LocaleTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldTakeAnArgumentOutsideAsciiOnlyWhenTheAdviceIsFollowed() throws Exception {
         final String[] args = {"run", "--print-config", "--target=sim:ключ"};
 

@@ -129,6 +129,7 @@ class TransportOptionTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldKeepTheRingRefreshOfTheUrlWhenALoadRuns() throws IOException {
         try (TestNodes nodes = TestNodes.start(3)) {
             final Cli.Result run = call(

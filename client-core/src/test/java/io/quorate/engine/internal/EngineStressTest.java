@@ -277,6 +277,7 @@ class EngineStressTest {
 
     /** The last reply, the timer, a cancel and the close meet at one operation, again and again. */
     @Test
+    @Tag("full")
     void shouldDecideOnceWhenEverythingMeetsAtOneOperation() throws InterruptedException {
         rig.start();
         final List<FakePeer> replicas = rig.replicas("key");

@@ -56,6 +56,7 @@ class OverloadTest {
     @ParameterizedTest
     @CsvSource({"1.0, 0", "0.9, 0", "0.5, 0", "0.3, 0", "0, 700", "0.5, 700", "1.0, 300"})
     @Tag("slow")
+    @Tag("full")
     void shouldNotMultiplyTheLoadWhenNodesAreOverloadedForTwentySeconds(final double refusedShare, final long delayMs) {
         record Received(FakePeer.Sent sent, long dueNs) {}
         final Random random = new Random(SEED);

@@ -168,6 +168,7 @@ final class AtomicSearchTest {
     /** With {@code quorate.search.deep} the get may also write back, which takes some minutes and 2 GB. */
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldBeLinearizableWhenTwoProposersMeetAReader() {
         final int phases = Boolean.getBoolean("quorate.search.deep") ? 2 : 1;
 

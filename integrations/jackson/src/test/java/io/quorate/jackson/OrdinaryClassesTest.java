@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Records, Lombok's classes and JPA's entities. The fixture has a line for each, as 0.9.0 wrote it and read it back whole. */
 @Tag("slow")
+@Tag("full")
 class OrdinaryClassesTest {
 
     private static String resource(final String name) throws IOException {

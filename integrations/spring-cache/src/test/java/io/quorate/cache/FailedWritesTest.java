@@ -38,6 +38,7 @@ class FailedWritesTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldRemoveTheOlderValueWhenTheClusterIsBack() {
         try (EmbeddedCluster cluster = EmbeddedCluster.start(3);
                 QuorateClient client = cluster.clientBuilder().connect();

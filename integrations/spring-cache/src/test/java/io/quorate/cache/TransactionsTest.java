@@ -591,6 +591,7 @@ class TransactionsTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldWaitOnlyOnceWhenTheClusterIsSilentAtTheCommit() {
         try (QuorateClient impatient = cluster.clientBuilder().connect()) {
             final Cache failing = new QuorateCacheManager(impatient, context).getCache("prices");

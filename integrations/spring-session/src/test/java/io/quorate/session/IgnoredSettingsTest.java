@@ -52,6 +52,7 @@ class IgnoredSettingsTest {
     }
 
     @Test
+    @Tag("full")
     void shouldNameABeanWhenItHasLostItsEffect() {
         final String warnings = warningsOf(servlet.withBean("myCleaner", Cleaner.class)
                 .withBean("myRegistry", SessionRegistryImpl.class, SessionRegistryImpl::new)

@@ -98,6 +98,7 @@ class SessionFilterTest {
     }
 
     @Test
+    @Tag("full")
     void shouldGiveNoSessionWhenTheCookieIsAHandle() {
         runner.run(context -> {
             final QuorateSessionRepository sessions = context.getBean(QuorateSessionRepository.class);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** YCSB's own client, in a process of its own because it ends its JVM. */
 @Tag("slow")
+@Tag("full")
 class YcsbClientTest {
 
     private static final int OPERATIONS = 300;

@@ -164,6 +164,7 @@ class SmallerNodeTest {
     }
 
     @Test
+    @Tag("full")
     void shouldPullNoNewWindowsWhenTheShareOfRateLimitersIsFull() {
         final RateLimiter limiter = client.atomic().rateLimiter("calls", 100, Duration.ofDays(1));
         for (int i = 0; i < 3_000; i++) {

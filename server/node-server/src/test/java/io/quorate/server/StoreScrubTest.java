@@ -107,6 +107,7 @@ class StoreScrubTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldReportDamageWhenABlockOfASingleNodeRotsUnread(@TempDir final Path temp) throws Exception {
         final NodeServerBuilder builder = NodeServer.builder()
                 .listen("127.0.0.1:" + Ports.take(1).get(0))

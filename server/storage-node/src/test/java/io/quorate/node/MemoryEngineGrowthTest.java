@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -139,6 +140,8 @@ class MemoryEngineGrowthTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("full")
     void shouldRefuseNothingAndStayDenseWhenSizesDriftThroughTenTurnovers() {
         final long limit = 64 << 20;
         final Writer writer = new Writer(engine(limit));

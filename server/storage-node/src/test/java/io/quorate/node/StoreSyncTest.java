@@ -321,6 +321,7 @@ class StoreSyncTest extends SyncedNodes {
     }
 
     @Test
+    @Tag("full")
     void shouldForgetKeysOfOthersWhenAllTheirReplicasHaveThem() {
         startAll();
         run(SECOND_NS);
@@ -858,6 +859,7 @@ class StoreSyncTest extends SyncedNodes {
     // ---- trouble on the way
 
     @Test
+    @Tag("full")
     void shouldPullOnePageAtATimeWhenAConnectionBreaksAgainBetweenTwoPages() {
         members = new ArrayList<>(MEMBERS);
         members.add(NodeDescriptor.of("d:1"));

@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -223,6 +224,8 @@ class CacheDifferentialTest {
 
     @ParameterizedTest
     @EnumSource(Quotes.Style.class)
+    @Tag("slow")
+    @Tag("full")
     void shouldEndAsRedisDoesWhenAnnotatedMethodsRunConcurrently(final Quotes.Style style) throws Exception {
         final long seed = Long.getLong("cache.seed", new Random().nextLong());
         System.out.println("seed " + seed);

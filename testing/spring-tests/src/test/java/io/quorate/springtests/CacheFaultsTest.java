@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.function.Executable;
@@ -94,6 +95,8 @@ class CacheFaultsTest {
 
     @Test
     @Order(2)
+    @Tag("slow")
+    @Tag("full")
     void shouldWaitOnceForEachCallWhenThereIsNoQuorum() throws Exception {
         try (QuorateClient client = connect("400ms")) {
             final LongSupplier operations = () -> client.metrics().value(Counter.ATOMIC_GETS)
@@ -132,6 +135,8 @@ class CacheFaultsTest {
 
     @Test
     @Order(3)
+    @Tag("slow")
+    @Tag("full")
     void shouldServeNoCopyBeyondTheBoundWhenThereIsNoQuorum() throws Exception {
         try (QuorateClient client = connect("2s")) {
             final Cache cache = Caches.local(client, "cut-off", STALENESS);

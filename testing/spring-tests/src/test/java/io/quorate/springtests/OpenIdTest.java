@@ -17,6 +17,7 @@ import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -30,6 +31,8 @@ import org.springframework.security.oauth2.server.authorization.InMemoryOAuth2Au
 import org.springframework.security.oauth2.server.authorization.OAuth2AuthorizationService;
 
 /** Two instances of Spring Authorization Server. Browsers log in at the first, and clients fetch their tokens from the second. */
+@Tag("slow")
+@Tag("full")
 class OpenIdTest {
     private static final String CLIENT = "spring.security.oauth2.authorizationserver.client.shop.";
     private static final String BACK = "http://127.0.0.1/back";

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The contract with mutual TLS and loops that poll, and what else TLS has to do. */
 @Tag("slow")
+@Tag("full")
 class DirectTlsTest extends ReplicaTransportContract {
 
     private static final Duration YEAR = Duration.ofDays(365);

@@ -84,6 +84,7 @@ class SilentNodesTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldKeepThePrimaryConnectionWhenOnlyASecondaryIsDropped() throws IOException {
         final Transport transport = transport("2");
         try (RealNode node = new RealNode();

@@ -227,6 +227,7 @@ final class LeaseOwnershipTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldKeepALeaseThatItsFutureHasDroppedWhenOtherCodeHasIt() {
         final Lease unused = skippedAfterAnyOf("unused");
         final Lease used = skippedAfterAnyOf("used");

@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -180,6 +181,8 @@ class SlowCallsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"GET", "PUT", "INCREMENT", "GET_ALL"})
+    @Tag("slow")
+    @Tag("full")
     void shouldNameTheSendWindowWhenABurstIsAhead(final Call call) {
         final QuorateClient client = warmClient(call, options -> options);
         delayReplies(150);

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +67,8 @@ final class TypedKeyTest {
             delete       | --prefix KEY --yes         | deleted 1 plain key
             delete       | --prefix KEY --yes --atomic | deleted 1 atomic key
             """)
+    @Tag("slow")
+    @Tag("full")
     void shouldFindTheKeyWhenItIsGivenAsPrintedOrAsStored(
             final String command, final String arguments, final String says) {
         for (final String end : List.of("Shop\\User", "tab\t", "text\\x00")) {

@@ -75,6 +75,7 @@ class LockCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldReportALossWhenOnlyTheReleaseFindsIt() throws Exception {
         try (Program holder = start(Parent.JVM, lock("--ttl=1h", "broken", "sh", "-c", "echo child $$; " + AWAIT_GO))) {
             awaitChild(holder);
@@ -181,6 +182,7 @@ class LockCommandTest {
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
+    @Tag("full")
     void shouldKillTheCommandAndItsDescendantsWhenTheLeaseIsLost(final Parent parent) throws Exception {
         assumeTrue(OS.LINUX.isCurrentOs(), "only Linux shows the marks of orphans");
         final String script = "(sh -c 'trap \"\" TERM; echo child $$; exec sleep 150' &); sleep 150";

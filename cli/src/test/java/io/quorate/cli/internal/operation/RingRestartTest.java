@@ -83,6 +83,7 @@ final class RingRestartTest {
     }
 
     @Test
+    @Tag("full")
     void shouldHaveEveryWriteWhenTheRingIsHealthy() throws Exception {
         final NodeServer restarted = start(2, FAST);
 

@@ -140,6 +140,7 @@ class WatchCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldPrintEachChangeAndEndWhenItsPipeIsClosed() throws Exception {
         final Process process = launch("--atomic", "piped");
         try {
@@ -159,6 +160,7 @@ class WatchCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldEndWhenInterrupted() throws Exception {
         Program.assumeInterruptsAreHeard();
         final Process process = launch("quiet");

@@ -64,6 +64,7 @@ class RedisCommandsTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldDoEverythingWhenServersWereMadeMembers() {
         final String all = start();
         fail(ExitCode.CANNOT_CONNECT, run("get", all, "user/1"), "quorate redis init");
@@ -272,6 +273,7 @@ class RedisCommandsTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldKeepAllKeysWhenEveryMemberIsReplacedByCommands() {
         final String[] first = start().split(",", -1);
         final String old = "--target=" + String.join(",", first);

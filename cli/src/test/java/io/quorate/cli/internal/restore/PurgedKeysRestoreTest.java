@@ -143,6 +143,7 @@ class PurgedKeysRestoreTest {
     }
 
     @Test
+    @Tag("full")
     void shouldBringNothingBackWhenAClusterGetsItsOwnBackups() throws Exception {
         final String first = backUp(0);
         final String second = backUp(1);
@@ -179,6 +180,7 @@ class PurgedKeysRestoreTest {
     }
 
     @Test
+    @Tag("full")
     void shouldRefuseARepeatedRestoreWhenAllItsKeysAreDeletedAndPurged() throws Exception {
         final String first = backUp(0);
         final String second = backUp(1);

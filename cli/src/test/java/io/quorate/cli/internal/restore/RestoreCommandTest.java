@@ -341,6 +341,7 @@ class RestoreCommandTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("full")
     void shouldGoOnOnlyIfAllStoresAreTheSameWhenANodeHasEndedTheRestore(final boolean isWiped) throws Exception {
         final String backup = backup(config(members("m", 1), 0), RECORDS);
         final AtomicBoolean isStopped = new AtomicBoolean();
@@ -458,6 +459,7 @@ class RestoreCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldOnlyLiftTheLastMarkWhenARestoreWasStoppedAtItsVeryEnd() throws Exception {
         try (MemoryCluster three = new MemoryCluster(3)) {
             final var backup = backup(config(members("m", 1), 0), RECORDS);
@@ -520,6 +522,7 @@ class RestoreCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"keys", "export", "delete --prefix k --yes"})
+    @Tag("full")
     void shouldListNoKeysWhenTheClusterIsBeingRestored(final String command) throws Exception {
         cluster.fill(RECORDS);
         IntStream.range(0, 4).forEach(number -> new RecordImport(cluster.node(number)).setRestoring(true));

@@ -107,6 +107,7 @@ final class WaitingClusterTest {
     }
 
     @Test
+    @Tag("full")
     void shouldWaitAgainOnlyWhenAllNodesHaveLostTheirData() throws Exception {
         startEmpty(0, 1, 2);
         assertAllWait();
@@ -127,6 +128,7 @@ final class WaitingClusterTest {
     }
 
     @Test
+    @Tag("full")
     void shouldLeaveNoRequestBehindWhenAnInitHasFailed() throws Exception {
         startEmpty(0, 1);
         run("cluster init --timeout=1s")
@@ -157,6 +159,7 @@ final class WaitingClusterTest {
     }
 
     @Test
+    @Tag("full")
     void shouldStartTheClusterOnlyWhenARestoreHasPassedItsChecks() throws Exception {
         startEmpty(0, 1, 2);
         try (MemoryCluster old = new MemoryCluster(1)) {

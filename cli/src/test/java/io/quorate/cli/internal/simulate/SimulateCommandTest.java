@@ -92,6 +92,7 @@ class SimulateCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldLeaveOutClockFaultsWhenTombstonesEnd() {
         final Cli.Result result =
                 simulate("--seeds=3", "--consistency=linearizable", "--faults=all", "--end-tombstones");

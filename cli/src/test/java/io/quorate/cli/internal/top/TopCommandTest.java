@@ -113,6 +113,7 @@ class TopCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldShowItsOwnNameWhenAKeyIsTransactional() throws InterruptedException {
         final Transactions store = Transactions.on(client("quorate", "bank", options -> options));
         final TransactionalMap<Long> coins = store.map("coins", Codec.LONG);
@@ -131,6 +132,7 @@ class TopCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"quorate", "quorate+grpc"})
+    @Tag("full")
     void shouldNameTheHottestKeysAndTheBusiestClientWhenEightClientsDrawFromAMillionKeys(final String scheme)
             throws InterruptedException {
         final SplittableRandom random = new SplittableRandom(seed);
@@ -168,6 +170,7 @@ class TopCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldShowTextWhenNamesAndKeysHaveEscapes() throws InterruptedException {
         final String key = "a\u001b[2J\u202e\n/ü";
         client("quorate", "x\u001b]0;y\u0007", options -> options);
@@ -193,6 +196,7 @@ class TopCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldShowOnlyItsUsersWhenAKeyIsGiven() throws InterruptedException {
         final GrpcTransport unary = GrpcTransport.create(
                 GrpcTransportOptions.builder().wire(GrpcWire.UNARY).build());
@@ -241,6 +245,7 @@ class TopCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldNameTheNodeAndCountTheOthersWhenOneIsDown() throws InterruptedException {
         final QuorateClient client = client("quorate", "app", options -> options);
         nodes.stop(2);

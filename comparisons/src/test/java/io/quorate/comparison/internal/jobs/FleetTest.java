@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FleetTest {
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldDoEveryJobWhenTheStoreIsQuorate() throws InterruptedException {
         assertDoesEveryJob(List.of(new QuorateInstance("quorate+embedded://?timeout=60s")));
     }

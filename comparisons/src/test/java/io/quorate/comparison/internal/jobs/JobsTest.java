@@ -24,6 +24,7 @@ class JobsTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldDoEveryJobWhenTheStoreIsQuorate() throws InterruptedException {
         try (Store store = Client.QUORATE.connect(EMBEDDED)) {
             assertDoesTheBlockingJobs(Client.QUORATE, store);
@@ -32,6 +33,7 @@ class JobsTest {
 
     @Test
     @Tag("timed") // the clients have their default timeouts
+    @Tag("full")
     void shouldDoEveryJobWhenTheStoreIsRedisCluster(@TempDir final Path folder) throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (RedisShards shards = RedisShards.start(folder)) {

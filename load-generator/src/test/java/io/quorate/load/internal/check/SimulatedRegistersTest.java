@@ -99,6 +99,7 @@ class SimulatedRegistersTest {
 
     @ParameterizedTest
     @EnumSource(names = {"REGULAR", "ATOMIC"})
+    @Tag("full")
     void shouldFindAllThatTheDefinitionFindsAndNothingElse(final CheckMode mode) {
         long wrong = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {

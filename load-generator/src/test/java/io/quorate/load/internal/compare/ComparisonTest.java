@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** On simulated runs of a minute; every seed is fixed. */
 @Tag("slow")
+@Tag("full")
 class ComparisonTest {
 
     private static final double CONFIDENCE = 0.99;
@@ -28,7 +29,6 @@ class ComparisonTest {
     /** Noise that is independent from second to second, and noise that lasts. */
     @ParameterizedTest
     @CsvSource({"0.03, 0", "0.03, 0.6"})
-    @Tag("full")
     void shouldTellASlowDownOfATenthFromNone(final double wander, final double memory) {
         final SimulatedRun server = new SimulatedRun(SECONDS, PER_SECOND, wander, memory);
         int found = 0;
@@ -52,7 +52,6 @@ class ComparisonTest {
     }
 
     @Test
-    @Tag("full")
     void shouldHoldTheTrueChangeAsOftenAsItSays() {
         final SimulatedRun server = new SimulatedRun(SECONDS, 300, 0.1, 0.5);
         final int pairs = 60;

@@ -128,6 +128,7 @@ class SearchOracleTest {
     }
 
     @Test
+    @Tag("full")
     void shouldReportNoMaximumWhenTheGeneratorIsTheLimit() throws InterruptedException {
         final SearchResult result =
                 new RateSearch(plan(100, 1e6), new VirtualProber("sim:service=500us", 1, 1_000), probe -> {}).run();
@@ -147,6 +148,7 @@ class SearchOracleTest {
     }
 
     @Test
+    @Tag("full")
     void shouldEndAtTheHighestRateWhenTheServerCouldDoMore() throws InterruptedException {
         final SearchResult result =
                 new RateSearch(plan(100, 700), new VirtualProber("sim:service=500us", 1, 1e9), probe -> {}).run();

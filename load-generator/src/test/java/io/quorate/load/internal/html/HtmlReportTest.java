@@ -41,6 +41,7 @@ class HtmlReportTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldAllowItsOwnScriptsAndStylesAndNothingElse() throws Exception {
         final String page = fullPage();
 

@@ -167,6 +167,7 @@ class ReportBrowserIT {
     }
 
     @Test
+    @Tag("full")
     void shouldShowWhatIsKnownOfTheLatenessOfAMergedRun() throws Exception {
         final RunFolders run = new RunFolders(temp.resolve("run"));
         run.times(0, "rt.get.ok", MS_NS).times(0, "agent.1.rt.get.ok", MS_NS);
@@ -219,6 +220,7 @@ class ReportBrowserIT {
     }
 
     @Test
+    @Tag("full")
     void shouldLeadWithRateLatencyAndTroubleWhenARunIsShown() throws Exception {
         RunFolders.fullRun(temp.resolve("run"));
 

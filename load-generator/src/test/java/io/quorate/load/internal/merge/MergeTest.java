@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("full")
 class MergeTest {
 
     private static final int SECONDS = 5;
@@ -400,7 +401,6 @@ class MergeTest {
 
     @ParameterizedTest
     @CsvSource({"0,0", "215,340", "800,10", "999,501"})
-    @Tag("full")
     void shouldLoseNothingWhenShardsBeginWithinASecond(final int oneMs, final int otherMs) throws IOException {
         final List<RecordedRun> shards = new ArrayList<>();
         for (int number = 1; number <= 2; number++) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The module works in a JVM without a single flag, and the JVM has nothing to warn of. */
 @Tag("slow")
+@Tag("full")
 class BareJvmTest {
     @Test
     void shouldRunWithoutFlagsAndWithoutWarnings(@TempDir final Path directory)

@@ -271,6 +271,7 @@ class GrpcPeersTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldTellTheCallerWhenAMemberCannotBeDialled(@TempDir final Path folder) throws Exception {
         final TestAuthority authority = TestAuthority.in(folder);
         final TestCertificate own = authority.issue(Duration.ofDays(1), "127.0.0.1");

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract by unary calls. */
 @Tag("slow")
+@Tag("full")
 class GrpcUnaryContractTest extends ReplicaTransportContract {
     @Override
     protected ReplicaHarness newHarness() {

@@ -236,6 +236,7 @@ class TlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    @Tag("full")
     void shouldAcceptOnlyTheNewClientsWhenTheFileOfTheirAuthorityChanges(final String version) throws Exception {
         final Path ca = Files.copy(ofNodes.certificate(), folder.resolve(version + "-ca.crt"));
         try (TestNode node = new TestNode(options -> options.tls(new GrpcTls(ca, nodes.certificate(), nodes.key())))) {

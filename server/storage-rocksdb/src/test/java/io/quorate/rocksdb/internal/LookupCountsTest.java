@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +70,8 @@ final class LookupCountsTest implements ReplySink, StepRunner {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("full")
     void shouldLeaveLookupsToOtherThreadsWhenStoredKeysMissTheCache() throws Exception {
         try (Stores store = open()) {
             changeAll(store, "old/", 1);

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Atomic keys under every fault. {@code quorate.atomic.seeds} and {@code quorate.atomic.first} choose the seeds. */
 @ExtendWith(QuietLogs.class)
 @Tag("slow")
+@Tag("full")
 final class AtomicSimulationTest {
 
     private static final long FIRST = Long.getLong("quorate.atomic.first", 0);
     private static final int SEEDS = Integer.getInteger("quorate.atomic.seeds", 120);
 
     @Test
-    @Tag("full")
     void shouldKeepEveryGuaranteeWhenAnyFaultsStrike() {
         final Map<AtomicOperation.End, Long> ends = new EnumMap<>(AtomicOperation.End.class);
         final Set<FaultClass> struck = EnumSet.noneOf(FaultClass.class);
@@ -46,7 +46,6 @@ final class AtomicSimulationTest {
 
     /** Only the seeds count in which a key is purged. */
     @Test
-    @Tag("full")
     void shouldBringNothingBackWhenDeadKeysArePurgedAmidFaults() {
         final Map<FaultClass, Long> seedsByFault = new EnumMap<>(FaultClass.class);
         final List<String> failures = new ArrayList<>();

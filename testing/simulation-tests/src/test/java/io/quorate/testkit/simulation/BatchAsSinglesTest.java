@@ -76,6 +76,7 @@ final class BatchAsSinglesTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldActLikeSingleCallsWhenRepliesAreTheSame() {
         System.out.println("BatchAsSinglesTest: -Dquorate.seed=" + FIRST);
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {

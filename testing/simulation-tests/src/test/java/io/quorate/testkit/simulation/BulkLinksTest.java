@@ -97,6 +97,7 @@ final class BulkLinksTest {
 
     @ParameterizedTest
     @CsvSource({"2, 300, 16000, 8", "20, 80, 100000, 1", "1000, 300, 100000, 8"})
+    @Tag("full")
     void shouldFailNoKeyWhenTheLinkCarriesLessThanABatchInOneTimeout(
             final int mbit, final int roundTripMs, final int valueBytes, final int callers) {
         check(mbit, roundTripMs, valueBytes, callers);
@@ -132,6 +133,7 @@ final class BulkLinksTest {
 
     @ParameterizedTest
     @CsvSource({"2, 16000", "20, 100000", "20, 1000000"})
+    @Tag("full")
     void shouldReadAllKeysWhenTheirValuesAreFarLargerThanThoseOfTheLastBatch(final int mbit, final int valueBytes) {
         final Link link = new Link(mbit, 80);
         link.prepare(Job.GET_ALL, 100, 20);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Frequent comparisons amid faults, purges and changes of members. {@code quorate.catchUp.seeds} and {@code quorate.firstSeed} choose the seeds. */
 @ExtendWith(QuietLogs.class)
 @Tag("slow")
+@Tag("full")
 final class CatchUpSimulationTest {
     private static final long FIRST = Long.getLong("quorate.firstSeed", 0);
     private static final int SEEDS = Integer.getInteger("quorate.catchUp.seeds", 40);

@@ -47,6 +47,7 @@ final class CrowdedKeyTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"1, 0", "10, 0", "50, 0", "1, 1", "10, 1", "50, 1"})
+    @Tag("full")
     void shouldAnswerEveryReaderWhenAWriterDiesAmidItsRound(final int roundTripMs, final int nodesThatAccept) {
         for (final int count : List.of(3, 30, 100)) {
             final Crowd crowd = new Crowd(count + 1, roundTripMs, 100);

@@ -154,6 +154,7 @@ final class CrowdedLeaseTest {
     @ParameterizedTest
     @CsvSource({"1, false, 1.3", "20, false, 1.9", "20, true, 4.5"})
     @Tag("slow")
+    @Tag("full")
     void shouldServeTheLiveWaitersSoonAndInOrderWhenThoseAheadHaveDied(
             final int dead, final boolean nomineeDies, final double limitS) {
         crowd = new Crowd(dead + 11, 10, 100);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class FreshSeedsTest {
 
     private static final long FIRST = Long.getLong("quorate.firstSeed", System.nanoTime() & Integer.MAX_VALUE);
-    private static final int SEEDS = 10;
+    private static final int SEEDS = Integer.getInteger("quorate.freshSeeds", 10);
 
     @ParameterizedTest
     @EnumSource(Consistency.class)

@@ -33,6 +33,7 @@ class LentLoopsTest {
     @ParameterizedTest
     @CsvSource({"false, 0", "false, 1", "false, 4", "true, 0", "true, 1", "true, 4"})
     @Tag("slow")
+    @Tag("full")
     void shouldUseFramesBorrowingAndInboxOnlyWhenLoopsAreLent(final boolean isAtomic, final int loops) {
         final Map<String, Integer> events = new HashMap<>();
         for (long seed = 0; seed < SEEDS; seed++) {

@@ -68,6 +68,7 @@ final class LimiterSimulationTest {
     @Tag("slow")
     @ParameterizedTest
     @EnumSource(Division.class)
+    @Tag("full")
     void shouldAllowAlmostAllWhenTwiceTheLimitIsOffered(final Division division) {
         for (final int limit : List.of(20, 1_000, 20_000)) {
             offer(new Crowd(16, 1, 0), limit, 2, division);

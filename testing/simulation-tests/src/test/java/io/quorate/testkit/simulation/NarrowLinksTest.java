@@ -41,6 +41,7 @@ final class NarrowLinksTest {
     /** With all but the first seed, the backlog of the stall looks like distance. */
     @ParameterizedTest
     @ValueSource(longs = {1, 11, 24, 105, 166})
+    @Tag("full")
     void shouldRecoverFromAStallWhenGetsTakeHalfOfTheLinks(final long seed) {
         final List<CallStream> gets = List.of(new CallStream(0, Job.GET, 10_000, 260));
 
@@ -50,6 +51,7 @@ final class NarrowLinksTest {
     /** The clients are distant. Their updates meet rounds that they have abandoned, or their limits have few rounds in which to grow. */
     @ParameterizedTest
     @ValueSource(longs = {10_173, 40_196, 40_257, 40_277, 40_334, 40_371})
+    @Tag("full")
     void shouldRecoverWhenADisturbanceLeavesItsTracesInADistantClient(final long seed) {
         final Disturbance.Failures failures = Disturbance.draw(seed).run(true);
 
@@ -207,6 +209,7 @@ final class NarrowLinksTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
+    @Tag("full")
     void shouldServeSteadyLargeGetsWhenABurstBesideThemMeetsASlowLink(final long seed) {
         final CallStream gets = new CallStream(0, Job.GET, 1_000_000, 8);
         final LoadedCluster load = NEAR.start(seed, true, List.of(gets));

@@ -88,6 +88,7 @@ final class RecordCacheStressTest {
     private StorageNode node;
 
     @Test
+    @Tag("full")
     void shouldMissNothingThatWasAcknowledgedOrShownWhenReadsRaceWithWrites() throws Exception {
         final List<Consumer<Random>> writers = new ArrayList<>();
         for (int key = 0; key < HOT_KEYS; key++) {
@@ -126,6 +127,7 @@ final class RecordCacheStressTest {
 
     /** The order on which atomic keys rely: each of two rivals writes one record, and then reads the other, which was absent. */
     @Test
+    @Tag("full")
     void shouldShowOneRivalTheOtherWhenEachWritesAndThenReads() throws Exception {
         final AtomicInteger round = new AtomicInteger();
         final Consumer<Random> rivals = random -> {
@@ -171,6 +173,7 @@ final class RecordCacheStressTest {
 
     /** New keys make rings and indexes grow, while hot keys are written and dropped. The keys dropped at first are not written again. */
     @Test
+    @Tag("full")
     void shouldShowNoDroppedKeyWhenTheCacheGrows() throws Exception {
         cacheBytes = 64 << 20;
         final int first = 100;
@@ -195,6 +198,7 @@ final class RecordCacheStressTest {
 
     /** Large values fill the rings and then wrap them, while frames fetch ahead. The clock runs, so that several readers take misses. */
     @Test
+    @Tag("full")
     void shouldShowWholeValuesWhenTheCacheFillsAmidWrites() throws Exception {
         cacheBytes = 16 << 20;
         env = new SystemEnv("cache-stress");
@@ -236,12 +240,14 @@ final class RecordCacheStressTest {
     }
 
     @Test
+    @Tag("full")
     void shouldMissNothingWhenTheFilterAnswersForDroppedKeys() throws Exception {
         usesFilter = true;
         shouldMissNothingThatWasAcknowledgedOrShownWhenReadsRaceWithWrites();
     }
 
     @Test
+    @Tag("full")
     void shouldShowAnEarlierWriteWhenTheFilterAnswersForNewKeys() throws Exception {
         usesFilter = true;
         shouldShowAnEarlierWriteWhenALaterOneIsVisible();
@@ -249,6 +255,7 @@ final class RecordCacheStressTest {
 
     /** Other threads look the keys up for the committer, while it writes them for a rival. */
     @Test
+    @Tag("full")
     void shouldCompareWithTheLatestVersionWhenStoresMissTheCache() throws Exception {
         usesFilter = true;
         final int first = 100;
@@ -269,6 +276,7 @@ final class RecordCacheStressTest {
 
     /** A prepare and a lower accept come by two connections, whose loops take the second steps. */
     @Test
+    @Tag("full")
     void shouldShowOneRivalTheOtherWhenTheirLoopsTakeTheSecondSteps() throws Exception {
         usesFilter = true;
         final ExecutorService loops = Executors.newFixedThreadPool(2);
@@ -320,6 +328,7 @@ final class RecordCacheStressTest {
 
     /** The keys crowd one bucket of the filter, until it overflows. */
     @Test
+    @Tag("full")
     void shouldCallNoStoredNameAbsentWhenNamesShareFingerprintsOverARestart() throws Exception {
         final int part = 1_000;
         final int[] keys = IntStream.iterate(0, key -> key + 1)

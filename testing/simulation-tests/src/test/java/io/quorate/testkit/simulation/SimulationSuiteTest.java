@@ -271,6 +271,7 @@ class SimulationSuiteTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldNameRulesInFailures() throws InterruptedException {
         final SimulationFailure failure = run(
                         0, 200, 2, false, builder -> builder.plantedBug(PlantedBug.REPAIR_OVERWRITES))

@@ -127,6 +127,7 @@ class SimulationTest {
     /** The first limit of the claim: with faster messages two clients write within one tick of the clock. */
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldFindWritesOutOfOrderWhenMessagesAreFasterThanClocksTick() {
         final Set<Rule> rules = rulesBroken(
                 "messages of 10 µs", options -> options.minDelayNs(10_000).faults(Set.of()));

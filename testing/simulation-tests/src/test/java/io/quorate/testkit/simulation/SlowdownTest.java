@@ -30,6 +30,7 @@ final class SlowdownTest {
         "SET, 2.3, 1.15, 120",
         "SET, 2.3, 4, 120"
     })
+    @Tag("full")
     void shouldKeepServingItsCapacityWhenTheFullWindowKeepsTheDelayLevel(
             final Job job, final double costMs, final double factor, final int distanceMs) {
         final double capacity = 1_000 / costMs;

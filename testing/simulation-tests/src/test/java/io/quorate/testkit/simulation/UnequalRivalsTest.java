@@ -51,6 +51,7 @@ final class UnequalRivalsTest {
         "32, 0, 8, 20, 0, 0",
         "64, 0, 4, 50, 0, 0"
     })
+    @Tag("full")
     void shouldServeBothWhenTheQueueOutlastsTheShorterTimeout(
             final int patientCount,
             final int distanceMs,

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The adaptive send window must do no harm that the fixed one avoids. {@code testing/long-suite window-seeds} runs many seeds. */
 @ExtendWith(QuietLogs.class)
 @Tag("slow")
+@Tag("full")
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 final class WindowPropertyTest {
     private static final long FIRST = Long.getLong("quorate.window.first", 1);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Clients with default options, whose clocks are up to 9 s apart. {@code testing/long-suite write-seeds} runs many seeds. */
 @ExtendWith(QuietLogs.class)
 @Tag("slow")
+@Tag("full")
 final class WriteOrderSimulationTest {
 
     private static final long FIRST = Long.getLong("quorate.firstSeed", 0);

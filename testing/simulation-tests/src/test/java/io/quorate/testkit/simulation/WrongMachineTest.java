@@ -18,6 +18,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -34,6 +35,8 @@ final class WrongMachineTest {
     private final List<String> overlaps = new ArrayList<>();
 
     @Test
+    @Tag("slow")
+    @Tag("full")
     void shouldNeverGiveALeaseTwoHoldersWhenOneMachineHasAWrongClock() {
         final long seeds = Long.getLong("quorate.machine.seeds", 60);
         long leases = 0;

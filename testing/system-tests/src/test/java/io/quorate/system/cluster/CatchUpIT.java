@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node misses writes without a restart. {@code testing/long-suite catch-up} runs this with a million keys and default options. */
 @Timeout(300)
 @Tag("slow")
+@Tag("full")
 final class CatchUpIT {
     private static final boolean IS_LONG = Integer.getInteger("quorate.catchUp.keys") != null;
     private static final int KEYS = Integer.getInteger("quorate.catchUp.keys", 5_000);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,8 @@ class ClientRefusalsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("full")
     void shouldTakeSmallQuorumsOnlyWhenTheirRisksAreNamed(@TempDir final Path temp) throws Exception {
         try (NodeServers nodes = NodeServers.onDisk(temp)) {
             final String put = "put k v --timeout=30s --dial-timeout=60s --read-quorum=1 --target=" + nodes.target();

@@ -36,13 +36,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Node processes, and what becomes of the cluster when some of them die. */
 @Timeout(300)
 @Tag("slow")
+@Tag("full")
 class ClusterIT {
 
     @TempDir
     private Path temp;
 
     @Test
-    @Tag("full")
     void shouldReadInOneProcessWhatAnotherHasWritten() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(temp)) {
             final Cli.Result put = Program.run(temp, with(nodes.target(), "put", "user/1", "Ada"));
@@ -62,7 +62,6 @@ class ClusterIT {
     }
 
     @Test
-    @Tag("full")
     void shouldLoseNothingWhenANodeIsKilledUnderLoad() throws Exception {
         final int keys = 200;
         final double rate = 200;
@@ -130,7 +129,6 @@ class ClusterIT {
     }
 
     @Test
-    @Tag("full")
     void shouldFailFastWithoutAQuorumAndRecoverWhenNodesAreBack() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(
                         temp, "--data", temp.resolve("data-").toString() + NodeProcesses.NUMBER);

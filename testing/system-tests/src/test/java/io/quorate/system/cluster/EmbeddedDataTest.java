@@ -65,6 +65,7 @@ class EmbeddedDataTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldGiveANodeItsDataBackWhenItsFolderIsGone() throws IOException {
         try (EmbeddedCluster cluster = start();
                 QuorateClient client = connect(cluster)) {
@@ -83,6 +84,7 @@ class EmbeddedDataTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldGiveANodeItsKeysWhenTheyLieOnFormerReplicas() {
         try (EmbeddedCluster cluster = start();
                 QuorateClient client = connect(cluster)) {

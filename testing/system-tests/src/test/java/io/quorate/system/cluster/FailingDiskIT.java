@@ -126,6 +126,7 @@ class FailingDiskIT {
     }
 
     @Test
+    @Tag("full")
     void shouldFailWhenTheLastSyncDoes() throws Exception {
         // The first one is for the count of starts.
         final PowerLoss disk = new PowerLoss(temp);
@@ -220,6 +221,7 @@ class FailingDiskIT {
     }
 
     @Test
+    @Tag("full")
     void shouldServeReadsAndCallNothingDamagedWhenTheQuotaIsReached() throws Exception {
         final PowerLoss disk = new PowerLoss(temp);
         final String address;

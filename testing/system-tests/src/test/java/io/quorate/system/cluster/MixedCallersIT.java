@@ -47,6 +47,7 @@ class MixedCallersIT {
     private static final Duration PATIENCE = Duration.ofSeconds(MixedCaller.PATIENCE_S);
 
     @Test
+    @Tag("full")
     void shouldMatchTheModelWhenNodesAreReachedDirectlyAndByGrpc(@TempDir final Path temp) throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(temp, OptimizedNodes.ENVIRONMENT, "--stop-with-input")) {
             nodes.awaitVotes();

@@ -27,6 +27,7 @@ import org.slf4j.Logger;
 
 /** Modular programs compile against our jars, and reach real nodes without a JVM flag. */
 @Tag("slow")
+@Tag("full")
 class ModulePathIT {
     private static final String PROGRAM = """
             package app;
@@ -68,13 +69,11 @@ class ModulePathIT {
 
     /** Gradle puts it there, since it has no module name. */
     @Test
-    @Tag("full")
     void shouldRunWhenHdrHistogramIsOnTheClassPath() throws Exception {
         assertRuns("io.quorate", jars(BitUtil.class), jars(Histogram.class));
     }
 
     @Test
-    @Tag("full")
     void shouldRunWhenAgronaHasItsOlderModuleName() throws Exception {
         final Path older = Path.of(getClass().getResource("/older/agrona.jar").toURI());
 

@@ -62,6 +62,7 @@ class MonitoringIT {
     }
 
     @Test
+    @Tag("full")
     void shouldFillEveryPanelWhenNodesAndAClientAreScraped() throws Exception {
         final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         try (NodeProcesses nodes = NodeProcesses.start(temp, "--metrics-listen=127.0.0.1:0");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes on two hosts, of which one has a certificate whose principal is not its host. */
 @Tag("slow")
+@Tag("full")
 @Timeout(180)
 final class NodeCertificateIT {
     private final List<String> members =

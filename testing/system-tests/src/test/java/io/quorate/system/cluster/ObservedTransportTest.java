@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The same operations give the same metrics and traces over either transport. */
 @Timeout(120)
 @Tag("slow")
+@Tag("full")
 class ObservedTransportTest {
     private static final Duration PATIENT = Duration.ofSeconds(30);
     private static final String REQUESTS = "quorate_node_requests_seconds_count";

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A client with the role read finds an expired key absent, long before the nodes' sweep comes to it. */
 @Tag("slow")
+@Tag("full")
 @Timeout(180)
 final class ReadOnlyClientIT {
     private static final Duration PATIENT = Duration.ofSeconds(5);

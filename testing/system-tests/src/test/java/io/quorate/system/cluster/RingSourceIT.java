@@ -96,6 +96,7 @@ class RingSourceIT {
     }
 
     @Test
+    @Tag("full")
     void shouldChangeNothingWhenAChangeIsDryRunOrRolledBack() throws Exception {
         final String ring = "file:" + temp.resolve("ring.json");
         final List<String> names =

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A user's second day, on the cluster of {@code quorate up}. */
 @Tag("slow")
+@Tag("full")
 @Timeout(600)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
 class ShellHabitsIT {
@@ -55,7 +56,6 @@ class ShellHabitsIT {
     }
 
     @Test
-    @Tag("full")
     void shouldAnswerInALineWhenAUserAsksWhatIsStored() throws Exception {
         final String[] command = {
             "up", "--data=" + temp.resolve("data"), "--port=" + Ports.takeRange(NodeProcesses.COUNT)

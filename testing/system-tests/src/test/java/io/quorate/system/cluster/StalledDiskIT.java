@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The disks of real nodes hang or rot, while the quorum hides that from clients. */
 @Tag("slow")
+@Tag("full")
 @Timeout(600)
 final class StalledDiskIT {
     private static final long STALL_LIMIT_S = 120;
@@ -108,13 +109,11 @@ final class StalledDiskIT {
     }
 
     @Test
-    @Tag("full")
     void shouldShowAStallUntilTheDiskAnswersWhenSyncsArePeriodic() throws Exception {
         assertShowsAndRecovers("interval:50ms");
     }
 
     @Test
-    @Tag("full")
     void shouldHoldAChangeUpAndKeepAllKeysWhenTheOperatorReplacesALostDisk() throws Exception {
         final Map<String, String> environment =
                 new PowerLoss(temp).environmentThatHangsAt(temp.resolve("hang-" + NodeProcesses.NUMBER));
@@ -143,7 +142,6 @@ final class StalledDiskIT {
     }
 
     @Test
-    @Tag("full")
     void shouldKeepAllKeysWhenTheOperatorEmptiesADamagedNode() throws Exception {
         final List<String> keys =
                 IntStream.range(0, 200).mapToObj(number -> "key" + number).toList();
@@ -178,7 +176,6 @@ final class StalledDiskIT {
     }
 
     @Test
-    @Tag("full")
     void shouldReportNoStallWhenTheWholeNodePausesInASlowSync() throws Exception {
         try (NodeProcesses nodes = start("always");
                 QuorateClient client = connect(nodes.url())) {

@@ -35,6 +35,7 @@ class UrlIT {
     private Path temp;
 
     @Test
+    @Tag("full")
     void shouldAdoptTheClustersSettingsWhenOnlyAUrlIsGiven() throws Exception {
         try (NodeProcesses nodes =
                 NodeProcesses.start(temp, "--replication-factor=2", "--linearizable-puts", "--vnodes=16")) {

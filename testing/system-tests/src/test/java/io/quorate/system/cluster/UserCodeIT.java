@@ -136,6 +136,7 @@ class UserCodeIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"continuation", "atomic continuation", "update function"})
+    @Tag("full")
     void shouldServeAndKeepLeasesWhenAnotherLoopIsFree(final String place) {
         try (QuorateClient client = direct(2).connect();
                 Lease lease = client.atomic()
@@ -262,6 +263,7 @@ class UserCodeIT {
     }
 
     @Test
+    @Tag("full")
     void shouldKeepDeadlinesAndLeasesWhenTheTimerIsBlocked() throws Exception {
         try (QuorateClient client = QuorateClient.connect("quorate+grpc://" + nodes.target());
                 Lease lease = client.atomic()

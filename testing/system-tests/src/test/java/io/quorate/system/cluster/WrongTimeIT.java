@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Wrong clocks, and snapshots of different moments, on real nodes. Each test follows the advice that it gets. */
 @Tag("slow")
+@Tag("full")
 @Timeout(600)
 final class WrongTimeIT {
 
@@ -64,7 +65,6 @@ final class WrongTimeIT {
     }
 
     @Test
-    @Tag("full")
     void shouldNameTheClockAndKeepNoHarmWhenOneMachineIsWrong() throws Exception {
         start(Map.of());
         restart(0, at("+60m"));
@@ -140,7 +140,6 @@ final class WrongTimeIT {
     }
 
     @Test
-    @Tag("full")
     void shouldWarnAndShortenTheTtlWhenOnlyTheNodesWereAhead() throws Exception {
         start(at("+1d"));
         final String shorten = "atomic shorten-ttl --prefix=code/ --by=24h --yes";
@@ -164,7 +163,6 @@ final class WrongTimeIT {
     }
 
     @Test
-    @Tag("full")
     void shouldServeInPlaceWhenAllNodesStartOnSnapshotsOfDifferentMoments() throws Exception {
         start(Map.of());
         assertSays(0, "", run("put plain value"));
@@ -194,7 +192,6 @@ final class WrongTimeIT {
     }
 
     @Test
-    @Tag("full")
     void shouldTakePutsAfterAPurgeWhenOneRedisServerWasAhead() throws Exception {
         final String[] durable = {"--appendonly", "yes", "--appendfsync", "always"};
         try (TestRedis wrong = TestRedis.start(durable);

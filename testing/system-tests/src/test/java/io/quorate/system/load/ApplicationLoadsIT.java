@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Values that expire, locks and rate limits on sound servers, and closed loops. */
 @Tag("slow")
+@Tag("full")
 @Timeout(300)
 class ApplicationLoadsIT {
     private static final String ALL =
@@ -59,7 +60,6 @@ class ApplicationLoadsIT {
     }
 
     @Test
-    @Tag("full")
     void shouldFindNothingWrongWhenANodeIsKilled() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(temp)) {
             nodes.awaitVotes();
@@ -77,7 +77,6 @@ class ApplicationLoadsIT {
     }
 
     @Test
-    @Tag("full")
     void shouldSweepAndShardWhenLoopsAreClosed() throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess redis = RedisServers.start(temp)) {

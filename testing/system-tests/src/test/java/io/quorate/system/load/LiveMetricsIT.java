@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
 @Tag("slow")
+@Tag("full")
 class LiveMetricsIT {
     private static final String SUCCEEDED = "quorate_load_operations_total{operation=\"get\",outcome=\"ok\"}";
 

@@ -47,6 +47,7 @@ class LoadGuardIT {
     }
 
     @Test
+    @Tag("full")
     void shouldEvictNothingWhenTheClientsDoNotFit() {
         try (TestRedis redis = cacheWith(1_000_000)) {
             load("run --keys=5 --ops=20 --clients=100", "redis://" + redis.address())
@@ -112,6 +113,7 @@ class LoadGuardIT {
     }
 
     @Test
+    @Tag("full")
     void shouldAdmitReadsAndOverwritesWhenACacheEvictsAlready() {
         try (TestRedis redis = cacheWith(2_000_000)) {
             final String target = "redis://" + redis.address();

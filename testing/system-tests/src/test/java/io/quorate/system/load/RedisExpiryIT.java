@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** TTLs and multi-gets on a real server: expiry is no loss, and a TTL hides none. */
 @Tag("slow")
+@Tag("full")
 @Timeout(300)
 class RedisExpiryIT {
     @TempDir
@@ -47,7 +48,6 @@ class RedisExpiryIT {
     }
 
     @Test
-    @Tag("full")
     void shouldFindNoLossWhenValuesExpire() throws Exception {
         try (ServerProcess server = RedisServers.start(temp)) {
             final Map<String, Object> json = load(server, "PING", "--ttl=100ms", "--mix=get=30,mget:5=30,put=40");

@@ -106,6 +106,7 @@ class SharedServerIT {
     }
 
     @Test
+    @Tag("full")
     void shouldKeepOtherKeysWhenALoadDoesNotFitIntoNodes() throws Exception {
         try (NodeServers nodes = NodeServers.inMemory(node -> node.maxMemoryBytes(16_000_000))) {
             final String target = "quorate://" + nodes.target();

@@ -36,6 +36,7 @@ class TargetCheckIT {
     }
 
     @Test
+    @Tag("full")
     void shouldReportLostValuesWhenRedisIsFlushed() throws Exception {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess redis = RedisServers.start(temp);

@@ -210,6 +210,7 @@ final class RedisImportIT {
     }
 
     @Test
+    @Tag("full")
     void shouldDeleteNoKeyOfAnotherDatabaseWhenBothAreCopied() throws Exception {
         call(redis, "SET a 0", "SET b 2", "MOVE b 2", "SET c 3", "MOVE c 3");
         imports.run(source).expect(0, "database 2 has keys too");
@@ -235,6 +236,7 @@ final class RedisImportIT {
     }
 
     @Test
+    @Tag("full")
     void shouldSayWhatToDoWhenTheSourceCannotBeRead() throws Exception {
         call(redis, "SET a 0", "SET b 1 EX 600", "ACL SETUSER narrow on >secret ~b +@read +@connection +info");
 

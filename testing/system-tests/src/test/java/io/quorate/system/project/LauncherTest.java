@@ -156,6 +156,7 @@ class LauncherTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldBuildWhatNodesCanHaveOnlyWhenAnOptionNeedsIt() throws Exception {
         for (final String module : new String[] {"storage-rocksdb", "node-metrics"}) {
             final Path built = Files.createDirectories(root.resolve("server/" + module + "/target/quick"));
@@ -180,6 +181,7 @@ class LauncherTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldBuildTheRedisTransportOnlyWhenItIsNamed() throws Exception {
         final Path module = Files.createDirectories(root.resolve("transport-redis/target/quick"));
         Files.writeString(module.resolve("../../pom.xml"), "<project/>");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator can tell which commit a program and a running node were built from. */
 @Tag("slow")
+@Tag("full")
 class CommitIT {
 
     @Test

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code quorate.crash.seed} say how often, and when.
  */
 @Tag("slow")
+@Tag("full")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class KilledStoreIT {
     private static final int KILLS = Integer.getInteger("quorate.crash.cycles", 8);
@@ -39,7 +40,6 @@ class KilledStoreIT {
     private Path temp;
 
     @Test
-    @Tag("full")
     void shouldOpenWholeWhenItIsKilledAtRandomMoments() throws Exception {
         killInTurn(List.of(today));
     }

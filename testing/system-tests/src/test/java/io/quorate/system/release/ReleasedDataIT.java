@@ -93,6 +93,7 @@ class ReleasedDataIT {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
+    @Tag("full")
     void shouldServeEveryKeyWhenTheBackupOfAReleaseIsRestoredIntoAnotherCluster(final Release release)
             throws Exception {
         final Path fixture = release.unpack(temp);
@@ -110,6 +111,7 @@ class ReleasedDataIT {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
+    @Tag("full")
     void shouldExportWhatARestoreBringsAndChangeNoFileWhenABackupIsOfARelease(final Release release) throws Exception {
         final Path backup = release.unpack(temp).resolve("backup");
         final Map<Path, String> before = filesOf(backup);
@@ -170,6 +172,7 @@ class ReleasedDataIT {
 
     @ParameterizedTest
     @MethodSource(SINCE_PURGE_FLOORS)
+    @Tag("full")
     void shouldRefuseBallotsUpToTheFloorWhenANodeStartsOnTheFolderOfARelease(final Release release) throws Exception {
         final Path fixture = release.unpack(temp);
         checkFloor(PurgeFloor.in(fixture.resolve("data")), onData(fixture));

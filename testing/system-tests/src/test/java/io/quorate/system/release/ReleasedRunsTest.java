@@ -106,6 +106,7 @@ class ReleasedRunsTest {
 
     @ParameterizedTest
     @MethodSource("io.quorate.system.release.Release#sinceAtomicKeys")
+    @Tag("full")
     void shouldReportCompareAndRepeatWhenAReleaseHasReplayedATrace(final Release release) throws IOException {
         final Path fixture = release.unpack(temp);
         final Path run = fixture.resolve("traced");

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Many clients on one key of real nodes. */
 @Tag("slow")
+@Tag("full")
 class RivalsIT {
     private static final int CLIENTS = 16;
 
@@ -87,7 +88,6 @@ class RivalsIT {
     }
 
     @Test
-    @Tag("full")
     @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
     @SuppressWarnings("unchecked") // that is what QueueRival implements
     void shouldFailNoCallWhenOlderClientsMeetAQueue() throws Exception {
@@ -123,7 +123,6 @@ class RivalsIT {
     }
 
     @Test
-    @Tag("full")
     @EnabledIfSystemProperty(named = Release.BUILT, matches = ".+")
     @SuppressWarnings("unchecked") // that is what LimiterRival implements
     void shouldAllowExactlyTheLimitWhenLimitersOfTheLastReleaseTakePart() throws Exception {

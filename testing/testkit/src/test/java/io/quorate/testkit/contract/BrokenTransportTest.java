@@ -18,6 +18,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 /** A transport that breaks the contract fails the suite. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 @Tag("slow")
+@Tag("full")
 class BrokenTransportTest {
 
     private static Defect defect = Defect.NONE;

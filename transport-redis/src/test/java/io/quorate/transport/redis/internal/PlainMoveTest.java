@@ -111,6 +111,7 @@ class PlainMoveTest {
 
     /** Newer servers evict scripts when other programs send many. A flush does the same on every release. */
     @Test
+    @Tag("full")
     void shouldCopyEveryKeyWhenTheNewMembersKeepDroppingTheirScripts() throws Exception {
         found();
         // Each source then takes many pages.

@@ -64,6 +64,7 @@ class RedisConsistencyTest {
 
     /** Over and over, one server loses all it had, works without a vote, and is filled again while clients write. */
     @Test
+    @Tag("full")
     void shouldStayLinearizableWhileServersLoseTheirData() throws Exception {
         run(servers -> {
             final SeededRandom random = new SeededRandom(seed);

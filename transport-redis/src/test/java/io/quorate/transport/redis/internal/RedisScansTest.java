@@ -78,6 +78,7 @@ class RedisScansTest {
     }
 
     @Test
+    @Tag("full")
     void shouldHoldNoThreadAndNoConnectionWhenNobodyReadsOn() {
         try (QuorateClient client = cluster.client(USUAL).connect()) {
             client.getAll(ORDERS.keySet());

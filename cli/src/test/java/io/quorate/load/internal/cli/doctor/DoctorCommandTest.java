@@ -31,6 +31,7 @@ class DoctorCommandTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldMeasureMachineAndNodesAndNameTheOneThatCannotBeReached() throws IOException {
         final String nobody = Ports.address();
         try (TestNodes nodes = TestNodes.start(3)) {

@@ -132,6 +132,7 @@ class LoadCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldGoOnWithTheSameValuesWhenItWasCutOff() throws IOException {
         load();
         final List<GetResult> before = held();
@@ -232,6 +233,7 @@ class LoadCommandTest {
     /** Reads only, so that what is found in the end is what was loaded. */
     @ParameterizedTest
     @ValueSource(strings = {"--loaded", "--no-preload"})
+    @Tag("full")
     void shouldKnowTheLoadedValuesInARun(final String option) throws IOException {
         load();
         final Cli.Result run = run(option, "run");
@@ -260,6 +262,7 @@ class LoadCommandTest {
     }
 
     @Test
+    @Tag("full")
     void shouldPrintACommandThatUsesItsKeys() throws IOException {
         final List<String> load = new ArrayList<>(
                 List.of(args("load", "--out=" + temp.resolve("load"), "--value-size=77", "--progress=plain")));

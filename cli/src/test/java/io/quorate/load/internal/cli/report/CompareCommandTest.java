@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
+@Tag("full")
 class CompareCommandTest {
 
     private static final int SECONDS = 20;
@@ -150,7 +151,6 @@ class CompareCommandTest {
     }
 
     @Test
-    @Tag("full")
     void shouldCompareSeveralRunsASide() throws IOException {
         final Cli.Result result = Cli.run(
                 "compare",
@@ -235,7 +235,6 @@ class CompareCommandTest {
     }
 
     @Test
-    @Tag("full")
     void shouldRefuseRunsThatSayNothing() throws IOException {
         final String base = gets("base", 1, 1);
         assertRefused("is incomplete: it was killed", base, new RecordedFolders().killed());
@@ -300,7 +299,6 @@ class CompareCommandTest {
     }
 
     @Test
-    @Tag("full")
     void shouldAskForMoreRunsWhenSingleRunsDifferAsEqualOnesCan() throws IOException {
         final String base = gets("base", 1, 1);
         final String other = gets("other", 2, 1.1);
@@ -349,7 +347,6 @@ class CompareCommandTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1000, 1", "1000, 1, 0", "1, 3, 6", "3, 1, 6"})
-    @Tag("full")
     void shouldJudgeAChangeWhenStallsCannotExplainIt(final double before, final double after, final int exitCode)
             throws IOException {
         final List<String> runs = List.of(gets("base", 1, before), gets("candidate", 2, after));
@@ -379,7 +376,6 @@ class CompareCommandTest {
         load     | {aborted: true}                 | ended early                  | 6
         check    | {violations: 3}                 | 3 violations                 | 4
         """)
-    @Tag("full")
     void shouldNotPassEqualTimesWhenTheCandidateHadTrouble(
             final String member, final String trouble, final String words, final int exitCode) throws IOException {
         final String base = gets("base", 1, 1);

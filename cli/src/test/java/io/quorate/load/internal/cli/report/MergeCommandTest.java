@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("full")
 class MergeCommandTest {
 
     private static final int SECONDS = 3;

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(180)
 @Tag("slow")
+@Tag("full")
 class VerifyCommandTest {
 
     private static final int RUN = 5;
@@ -229,7 +230,6 @@ class VerifyCommandTest {
 
     @ParameterizedTest
     @CsvSource({"--key-size=64, 50", "--key-size=7, 50", "--workload=ycsb-d, 53"})
-    @Tag("full")
     void shouldReadTheKeysOfTheRunWhateverTheyLookLike(final String option, final int leastKeys) throws IOException {
         final Path run = temp.resolve("run");
         final Cli.Result made = Cli.run(

@@ -42,6 +42,7 @@ class AtOptionTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldRunACommandOnceAndSaveNoneOfItWhenTheRunIsRepeated() throws Exception {
         final Path trace = temp.resolve("trace");
         final Cli.Result first = run("first", "--at=0s:echo s3cret:a,b >> " + trace, "--at=10ms:exit 7");
@@ -61,6 +62,7 @@ class AtOptionTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldSumTheShardsWhenTheyAreMerged() throws Exception {
         run("1", "--at=0s:true", "--seed=1", "--shard=1/2");
         run("2", "--at=0s:true", "--seed=1", "--shard=2/2");

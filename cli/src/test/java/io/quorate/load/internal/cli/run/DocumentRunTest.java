@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs with {@code update} and {@code create}. */
 @Timeout(180)
 @Tag("slow")
+@Tag("full")
 class DocumentRunTest {
 
     /** The second where the machine is too busy. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A run folder is data. */
 @Tag("slow")
+@Tag("full")
 class ForeignRunFolderTest {
     private static final String TARGET = "--target=memory://open:49";
 

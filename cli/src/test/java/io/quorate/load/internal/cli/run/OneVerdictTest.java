@@ -184,6 +184,7 @@ class OneVerdictTest {
     }
 
     @Test
+    @Tag("full")
     void shouldBlameTheServerWhenItGoesBackToBeforeTheLoad() {
         final String servers = String.join(" ", plugin, KEYS, target("silent"));
         final String store = "quorate-test-failover-[verdict" + NAMES.get() + ":7]";
@@ -209,6 +210,7 @@ class OneVerdictTest {
 
     @ParameterizedTest
     @CsvSource({"silent, 0,", "silent-loses, 4, 5 violations", "silent-loses-allkeys, 0?, violations"})
+    @Tag("full")
     void shouldGiveTheSameResultWhenARunIsVerified(final String flaws, final String code, final String words) {
         load("run", flaws, "--mix=insert=1 --key-prefix=a/", SHORT, out("run"));
         expect(code, words, call("verify", plugin, in("run")));

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run that offers a cluster more than it can serve. */
 @Tag("slow")
+@Tag("full")
 @Timeout(180)
 class OverloadedRunTest {
 

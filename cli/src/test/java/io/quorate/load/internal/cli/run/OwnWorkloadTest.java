@@ -90,6 +90,7 @@ class OwnWorkloadTest {
     }
 
     @Test
+    @Tag("full")
     void shouldAddUpToTheWholeTraceWhenShardsAreMerged() throws IOException {
         final String trace = mixedTrace();
         for (final String shard : List.of("1", "2")) {

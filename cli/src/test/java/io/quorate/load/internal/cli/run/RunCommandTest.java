@@ -57,6 +57,7 @@ class RunCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldMeasureAndLeaveARunFolderThatAgreesWithTheTable() throws IOException {
         final Path out = temp.resolve("run");
         final Cli.Result result = Cli.run(

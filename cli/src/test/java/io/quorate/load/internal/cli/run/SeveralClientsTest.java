@@ -25,12 +25,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Loads with {@code --clients}. */
 @Timeout(180)
 @Tag("slow")
+@Tag("full")
 class SeveralClientsTest {
     @TempDir
     private Path temp;
 
     @Test
-    @Tag("full")
     void shouldCountConflictsAndFindNothingWrongWhenClientsShareKeysOnRealNodes() throws IOException {
         final Cli.Result result = load(
                 "run",

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** G1 takes 2 MiB for an array of 1 MiB. */
 @Tag("slow")
+@Tag("full")
 class SmallHeapRunTest {
 
     @TempDir

@@ -57,6 +57,7 @@ class WhatHappenedTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldShowABusyTargetWhenItWorksOffTheWarmup() throws IOException {
         run("--target=sim:servers=1,service=10ms --arrival=constant --rate=400 --warmup=1s --duration=2s");
 

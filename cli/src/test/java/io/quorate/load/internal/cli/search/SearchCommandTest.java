@@ -99,6 +99,7 @@ class SearchCommandTest {
 
     @Tag("slow")
     @Test
+    @Tag("full")
     void shouldShowALineForEachRateOfASweep() throws IOException {
         final Path out = folder.resolve("run");
         final Cli.Result result = Cli.run(

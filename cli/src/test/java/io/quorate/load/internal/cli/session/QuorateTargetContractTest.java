@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
 /** A Quorate node in a process of its own, with the client of this program. */
 @Timeout(300)
 @Tag("slow")
+@Tag("full")
 class QuorateTargetContractTest extends TargetContract {
 
     @TempDir

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** No piece of a password reaches a message, a log or a run folder, wherever in a URL it stands and whatever characters it has. */
 @Timeout(300)
 @Tag("slow")
+@Tag("full")
 class SecretsInUrlsTest {
     private static final String PIECE = "zq7xk9wv";
     private static final List<String> CHARACTERS = List.of(
@@ -94,7 +95,6 @@ class SecretsInUrlsTest {
     }
 
     @Test
-    @Tag("full")
     void shouldShowNoSecretWhenTheLibraryGetsAnyUrl() {
         final Plugins plugins = new Plugins(List.of(jar));
         for (int i = 0; i < 3_000; i++) {
@@ -111,7 +111,6 @@ class SecretsInUrlsTest {
     }
 
     @Test
-    @Tag("full")
     void shouldShowNoSecretWhenACommandGetsAnyUrl() throws IOException {
         for (int i = 0; i < 150; i++) {
             final String url = url();

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("full")
 class EtcdWatcherTest {
     private static final long QUOTA_BYTES = 20_000_000;
 

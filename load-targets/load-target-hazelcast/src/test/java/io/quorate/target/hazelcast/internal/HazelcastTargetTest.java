@@ -26,6 +26,7 @@ class HazelcastTargetTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldFindWhatWasPut() throws Exception {
         final byte[] key = {1, 0, -1};
         final byte[] value = {7, 8};

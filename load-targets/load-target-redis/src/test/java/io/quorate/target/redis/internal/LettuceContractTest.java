@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The same for the client that many applications have. */
 @Tag("slow")
+@Tag("full")
 class LettuceContractTest extends RedisTargetContractTest {
 
     @Override

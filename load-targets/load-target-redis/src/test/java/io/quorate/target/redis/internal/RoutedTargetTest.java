@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Redis Cluster and Sentinel, with real servers. */
 @Timeout(180)
 @Tag("slow")
+@Tag("full")
 class RoutedTargetTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final TargetProvider CLUSTER = new RedisClusterProvider();
@@ -270,7 +271,6 @@ class RoutedTargetTest {
     }
 
     @Test
-    @Tag("full")
     void shouldSayWhatToChangeWhenTheUrlDoesNotFitTheServers() throws Exception {
         try (TestRedis plain = TestRedis.start();
                 TestRedis empty =

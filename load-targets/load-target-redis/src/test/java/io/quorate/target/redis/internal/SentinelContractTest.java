@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The contract of all targets, against a primary and a Sentinel with the same password. The faults are those of the primary. */
 @Tag("slow")
+@Tag("full")
 class SentinelContractTest extends TargetContract {
     private static final String PASSWORD = "open-sesame";
 

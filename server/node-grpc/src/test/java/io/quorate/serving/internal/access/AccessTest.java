@@ -384,6 +384,7 @@ class AccessTest {
     }
 
     @Test
+    @Tag("full")
     void shouldTakeAWildcardForAMemberOnlyWhenTheNodeHasTheSameNames() throws Exception {
         final Duration day = Duration.ofDays(1);
         final TestCertificate ofDomain = authority.issue(day, "example", "*.example");

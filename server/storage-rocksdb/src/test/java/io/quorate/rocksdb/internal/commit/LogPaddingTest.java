@@ -175,6 +175,7 @@ class LogPaddingTest {
     /** A copy that went on into the zeros could find later writes behind them. */
     @RepeatedTest(10)
     @Tag("slow")
+    @Tag("full")
     void shouldCopyNoPaddingWhenABackupIsMadeUnderLoad() throws Exception {
         final Path data = temp.resolve("data");
         try (Database database = Database.open(data, Database.Access.CREATE, DiskOptions.LEAST_MEMORY_BYTES)) {

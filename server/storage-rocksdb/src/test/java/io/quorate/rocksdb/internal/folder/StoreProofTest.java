@@ -457,6 +457,8 @@ class StoreProofTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".sst", "CURRENT", "MANIFEST"})
+    @Tag("slow")
+    @Tag("full")
     void shouldReportDamageUntilItIsPutBackWhenARunningStoreLosesAFile(final String name) throws Exception {
         final Path data = newPath();
         try (Stores store = Stores.open(data)) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,8 @@ class SpaceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
+    @Tag("full")
     void shouldTakeWritesAgainWhenAThirdOfAFullStoreIsDeleted(final boolean hasFilledSuddenly) throws Exception {
         if (!hasFilledSuddenly) {
             disk = new SmallDisk(data, 100 * MIB);

@@ -99,6 +99,7 @@ class FloodGateTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void shouldKeepTheConnectionWhenABusyClientCancelsEveryOtherCall() {
         try (TestNode node = new TestNode(options -> options.maxConcurrentCallsPerConnection(10));
                 GrpcTransport transport = GrpcTransport.create(
