@@ -1,6 +1,7 @@
 package io.quorate.system.project;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cli.Cli;
@@ -94,6 +95,8 @@ class TutorialIT {
         final Path jars = Path.of(System.getProperty("quorate.jar")).getParent();
         Files.createSymbolicLink(folder.resolve("lib"), jars);
         Files.createSymbolicLink(Files.createDirectory(folder.resolve("target")).resolve("launcher"), jars);
+        Files.createSymbolicLink(
+                folder.resolve("samples"), Project.file("samples").toAbsolutePath());
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("XDG_CACHE_HOME", folder.toString());
     }
@@ -123,6 +126,7 @@ class TutorialIT {
             // A busy machine may not hold the rate, which changes the result's words too.
             final boolean wasTooBusy = result.exitCode() == ExitCode.RATE_NOT_HELD;
             assertTrue(result.exitCode() == ExitCode.OK || wasTooBusy, () -> command + ": " + result);
+            assertFalse(result.out().contains(".internal."), () -> command + " names an internal class: " + result);
             // As the page says, one record of the lock counts as live for a minute. This test may be faster than that.
             final String out = result.out().replace("10003 live and 1 dead", "10002 live and 2 dead");
             for (final Pattern line : wasTooBusy ? shown.subList(1, shown.size()) : shown) {
