@@ -97,20 +97,16 @@ public final class PluginName {
      * @param connectTimeout the longest that connecting may take
      * @throws IllegalArgumentException if an option is not valid, or the plugin cannot read keys
      */
+    @SuppressWarnings("try") // the loader is only there to be closed
     public KeySource openSource(final Duration connectTimeout) throws TargetException, InterruptedException {
         if (!(provider instanceof KeySource.Provider sources)) {
             throw new IllegalArgumentException(
                     "the keys of " + url.scheme() + ":// cannot be read: name a Redis or Valkey, or a file");
         }
-        final Thread thread = Thread.currentThread();
-        final ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(provider.getClass().getClassLoader());
-        try {
+        try (ContextLoader ignored = new ContextLoader(provider.getClass().getClassLoader())) {
             return sources.open(configOf(connectTimeout, connectTimeout, 1, TargetEvents.NONE));
         } catch (final IllegalArgumentException e) {
             throw url.withoutSecret(e);
-        } finally {
-            thread.setContextClassLoader(before);
         }
     }
 

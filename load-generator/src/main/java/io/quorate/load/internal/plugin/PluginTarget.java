@@ -7,13 +7,13 @@ import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
 import io.quorate.target.TargetProvider;
-import java.util.function.Supplier;
 
 /**
  * A plugin's target with what its libraries expect around them: its own class loader as the thread's.
  *
  * <p><b>Allocation.</b> Operations go to the plugin directly.
  */
+@SuppressWarnings("try") // the loader is only there to be closed
 final class PluginTarget extends ForwardingTarget implements NodeReporter {
 
     private final Target target;
@@ -29,31 +29,17 @@ final class PluginTarget extends ForwardingTarget implements NodeReporter {
 
     static Target create(final TargetProvider provider, final TargetConfig config) {
         final ClassLoader loader = provider.getClass().getClassLoader();
-        return new PluginTarget(within(loader, () -> provider.create(config)), config, loader);
-    }
-
-    private static <T> T within(final ClassLoader loader, final Supplier<T> action) {
-        final Thread thread = Thread.currentThread();
-        final ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(loader);
-        try {
-            return action.get();
-        } finally {
-            thread.setContextClassLoader(before);
+        try (ContextLoader ignored = new ContextLoader(loader)) {
+            return new PluginTarget(provider.create(config), config, loader);
         }
     }
 
     @Override
     public void connect() throws TargetException, InterruptedException {
-        final Thread thread = Thread.currentThread();
-        final ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(loader);
-        try {
+        try (ContextLoader ignored = new ContextLoader(loader)) {
             target.connect();
         } catch (final RuntimeException | LinkageError e) {
             throw new TargetException("the plugin of " + config.scheme() + ":// has failed: " + e, e);
-        } finally {
-            thread.setContextClassLoader(before);
         }
     }
 
@@ -66,9 +52,8 @@ final class PluginTarget extends ForwardingTarget implements NodeReporter {
 
     @Override
     public void close() {
-        within(loader, () -> {
+        try (ContextLoader ignored = new ContextLoader(loader)) {
             target.close();
-            return target;
-        });
+        }
     }
 }
