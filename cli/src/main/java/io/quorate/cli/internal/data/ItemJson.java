@@ -3,7 +3,7 @@ package io.quorate.cli.internal.data;
 import com.google.gson.JsonObject;
 import java.util.Base64;
 
-/** Writes keys as JSON. An export and {@code --json} use the same fields, which {@code docs/backup.md} describes. */
+/** Writes keys as JSON. An export and {@code --json} use the same fields, which {@code docs/files.md} describes. */
 public final class ItemJson {
     static final String FORMAT_NAME = "quorate-export";
     static final int FORMAT_VERSION = 1;

@@ -81,7 +81,7 @@ class ImportFileTest {
         assertArrayEquals(utf8("\033[2J"), items.get(1).value());
         assertEquals(fixture(), exportOf(items));
         assertEquals(6, read(utf8(fixture().repeat(2))).size());
-        assertTrue(Files.readString(Path.of("../docs/backup.md")).contains(fixture()));
+        assertTrue(Files.readString(Path.of("../docs/files.md")).contains(fixture()));
     }
 
     @Test
