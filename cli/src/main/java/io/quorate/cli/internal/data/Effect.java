@@ -13,7 +13,7 @@ enum Effect {
     MISSING("existed only in Redis"),
     SURPLUS("existed only in the cluster"),
     DELETED("got deleted"),
-    FOREIGN("stayed, as not written by this copy"),
+    FOREIGN("stayed in the cluster, as older than the first pass or from another source"),
     /** Neither side has it. */
     ABSENT("");
 

@@ -114,11 +114,19 @@ public final class ImportCommand implements Callable<Integer> {
                 passes.run(Objects.requireNonNull(client));
             }
         } catch (final QuorateException e) {
-            throw new CommandFailure(
-                    ExitCode.of(e),
-                    e.getMessage() + System.lineSeparator() + "The pass is not complete, and can be repeated",
-                    e);
+            throw new CommandFailure(ExitCode.of(e), e.getMessage() + System.lineSeparator() + adviceOn(e), e);
         }
+    }
+
+    private static String adviceOn(final QuorateException failure) {
+        if (failure.retryable()) {
+            return "The pass is not complete, and can be repeated";
+        }
+        return "The pass is not complete: mend that, and repeat it"
+                + (ImportLedger.KEY.equals(failure.key())
+                        ? ". The command keeps its notes in the atomic key " + ImportLedger.KEY
+                                + ", so with an access file it needs the role write with list, and without a prefix"
+                        : "");
     }
 
     private void importFile() {

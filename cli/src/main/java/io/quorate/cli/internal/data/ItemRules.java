@@ -18,9 +18,8 @@ record ItemRules(KeyValuePolicy policy) {
         final byte[] value = item.value();
         final String problem = policy.validateValue(value, 0, value.length);
         if (problem != null) {
-            throw value.length > policy.maxValueBytes()
-                    ? new Obstacle(Obstacle.Kind.SIZE, problem + adviceOn("max-value-bytes"))
-                    : new Obstacle(Obstacle.Kind.BINARY, problem);
+            throw new Obstacle(
+                    value.length > policy.maxValueBytes() ? Obstacle.Kind.SIZE : Obstacle.Kind.BINARY, problem);
         }
         if (item.kind() == Item.Kind.TRANSACTIONAL) {
             final Limits limits = new Limits(policy);
@@ -46,8 +45,7 @@ record ItemRules(KeyValuePolicy policy) {
     void checkName(final byte[] key, final Item.Kind kind) throws Obstacle {
         final String problem = policy.validateKey(key, 0, key.length);
         if (problem != null) {
-            throw new Obstacle(
-                    Obstacle.Kind.NAME, problem + (key.length > policy.maxKeyBytes() ? adviceOn("max-key-bytes") : ""));
+            throw new Obstacle(Obstacle.Kind.NAME, problem);
         }
         if (kind != Item.Kind.TRANSACTIONAL
                 && (AtomicNames.isReserved(key, 0, key.length)
@@ -56,9 +54,5 @@ record ItemRules(KeyValuePolicy policy) {
                     Obstacle.Kind.NAME,
                     "the name ends in bytes that Quorate reserves for its own records: use another");
         }
-    }
-
-    static String adviceOn(final String limit) {
-        return "; if the servers allow more, add " + limit + " to the URL";
     }
 }

@@ -50,14 +50,18 @@ final class RedisPass implements SourceScan.Sink {
     @Override
     public void onSkipped(final byte[] name) {
         if (options.overwrites() || options.verifies()) {
-            remove(name);
+            remove(name, effect -> {
+                if (effect == Effect.DELETED) {
+                    out.accept(SafeText.escaped(name) + " is skipped now, so its old copy got deleted");
+                }
+                tell(name, effect);
+            });
         }
     }
 
-    private void remove(final byte[] name) {
+    private void remove(final byte[] name, final Consumer<Effect> onEnd) {
         final Item key = new Item(options.kind(), name, new byte[0], null, null);
-        importer.add(
-                key, () -> writes.remove(key, ledger::mayHaveWritten, options.deletes()), effect -> tell(name, effect));
+        importer.add(key, () -> writes.remove(key, ledger::mayHaveWritten, options.deletes()), onEnd);
     }
 
     private void tell(final byte[] name, final Effect effect) {
@@ -97,7 +101,8 @@ final class RedisPass implements SourceScan.Sink {
         for (int i = 0; i < unasked.size(); i++) {
             final int to = from + sources.get(i).size();
             if (!exist.subList(from, to).contains(true)) {
-                remove(unasked.get(i));
+                final byte[] name = unasked.get(i);
+                remove(name, effect -> tell(name, effect));
             }
             from = to;
         }

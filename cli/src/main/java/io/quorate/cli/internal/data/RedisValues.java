@@ -28,7 +28,8 @@ record RedisValues(Item.Kind kind, ItemRules rules, long clusterAheadMs) {
             throw new Obstacle(
                     Obstacle.Kind.SIZE,
                     "the " + key.type() + " would take more than "
-                            + rules.policy().maxValueBytes() + " bytes" + ItemRules.adviceOn("max-value-bytes"));
+                            + rules.policy().maxValueBytes()
+                            + " bytes; if the servers allow more, add max-value-bytes to the URL");
         }
         final boolean expires = key.expiresAtMs() != SourceKey.NEVER;
         if (expires && kind != Item.Kind.ATOMIC) {

@@ -27,7 +27,7 @@ final class SourceScan {
     interface Sink {
         void onKey(String type, Item item);
 
-        /** For each key with a valid name that cannot be copied. */
+        /** For each key that cannot be copied. The type of a key with a bad name is not read. */
         default void onLeftOut(final String type) {
             // Only a dry run counts them by type.
         }
@@ -57,7 +57,7 @@ final class SourceScan {
             final List<byte[]> wanted = new ArrayList<>();
             for (final byte[] name : names) {
                 beforeKey.run();
-                if (selection.includes(name) && hasValidName(name)) {
+                if (selection.includes(name) && hasValidName(name, sink)) {
                     wanted.add(name);
                 }
             }
@@ -65,7 +65,7 @@ final class SourceScan {
         }
     }
 
-    private boolean hasValidName(final byte[] name) throws InterruptedException {
+    private boolean hasValidName(final byte[] name, final Sink sink) throws InterruptedException {
         selectedCount++;
         try {
             values.checkName(selection.targetOf(name));
@@ -79,6 +79,7 @@ final class SourceScan {
             return true;
         } catch (final Obstacle e) {
             note(name, e);
+            sink.onLeftOut("(bad name)");
             return false;
         }
     }

@@ -18,8 +18,12 @@ import io.quorate.system.NodeServers;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.internal.RedisServers;
+import io.quorate.testkit.server.internal.TestAuthority;
+import io.quorate.testkit.server.internal.TestCertificate;
+import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.version.Version;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -131,7 +135,8 @@ final class RedisImportIT {
                 "CONFIG RESETSTAT");
         final String line = "--rename=user:=users/ " + source;
 
-        imports.run("--dry-run --skip=type " + line).expect(1, "(?s)string +2 .*hash +2 +left out.*zset +1 +left out");
+        imports.run("--dry-run --skip=type " + line)
+                .expect(1, "(?s)string +2 .*bad name\\) +5 +left out.*hash +2 +left out.*zset +1 +left out");
         for (final String mode : List.of("--dry-run ", "")) {
             final Cli.Result result = imports.run(mode + line)
                     .expect(1, "12 keys cannot be copied.*--skip type,size,binary,expiry,name ");
@@ -180,7 +185,12 @@ final class RedisImportIT {
         for (final Map.Entry<String, String> plant : plants.entrySet()) {
             call(redis, plant.getKey());
             imports.run("--verify " + line).expect(1, "(?s)" + plant.getValue() + ".*differs from Redis in 1 key\\.");
-            imports.run(CATCH_UP + " " + line).expect(0, "wrote [01] key");
+            imports.run(CATCH_UP + " " + line)
+                    .expect(
+                            0,
+                            plant.getKey().contains("grows")
+                                    ? "grows is skipped now, so its old copy got deleted"
+                                    : "wrote [01] key");
         }
 
         imports.run("--verify " + line).expect(0, "1001 keys had the same value and expiry; 1 key stayed");
@@ -188,6 +198,34 @@ final class RedisImportIT {
                 untouched,
                 isPlain ? client.get("k9").version() : client.atomic().get("k9").version());
         assertEquals("of another application", isPlain ? client.get("older").text() : textOf("older"));
+    }
+
+    @Test
+    @Tag("full")
+    void shouldNameTheRightsThatItNeedsWhenItsPrincipalHasAPrefix() throws Exception {
+        final TestAuthority authority = TestAuthority.in(temp.resolve("certs"));
+        final TestCertificate own = authority.issue(Duration.ofDays(1), "127.0.0.1");
+        final GrpcTls tls = new GrpcTls(authority.certificate(), own.certificate(), own.key());
+        final Path access =
+                Files.writeString(temp.resolve("access"), "narrow.test write prefix=a\nwide.test write list\n");
+        call(redis, "SET a 1");
+        try (NodeServers guarded = NodeServers.inMemory(
+                node -> node.grpc(options -> options.tls(tls).access(access)))) {
+            final Imports secure = Imports.into(guarded.target());
+
+            secure.run(loginOf(authority, "narrow.test") + source)
+                    .expect(1, "atomic key quorate-import, .*the role write with list, and without a prefix");
+
+            final String line = loginOf(authority, "wide.test") + source;
+            secure.run(CATCH_UP + " " + line).expect(0, "wrote 1 key");
+            secure.run("--verify " + line).expect(0, "1 key had the same");
+        }
+    }
+
+    private static String loginOf(final TestAuthority authority, final String name) throws Exception {
+        final TestCertificate own = authority.issue(Duration.ofDays(1), name);
+        return "--tls-ca=" + authority.certificate() + " --tls-cert=" + own.certificate() + " --tls-key=" + own.key()
+                + " ";
     }
 
     @Test
