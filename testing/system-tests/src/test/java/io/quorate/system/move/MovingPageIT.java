@@ -18,6 +18,7 @@ import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.internal.Installed;
 import io.quorate.testkit.server.internal.RedisServers;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
         disabledReason = "needs bash and timeout")
 final class MovingPageIT {
     private static final Pattern BLOCK = Pattern.compile("(?s)```bash\\n(.*?)```");
+    private static final int JQ_ERROR = 5;
 
     @TempDir
     private Path temp;
@@ -81,7 +83,12 @@ final class MovingPageIT {
             Imports.call(redis, "DEL token", "INCR visits");
             runNext().expect(0, "(?s)wrote 1 key; .*1 key got deleted.*3 keys had the same");
             client.atomic().increment("visits", 1);
-            runNext().expect(0, "errors: 0, replies: 3");
+            final String wayBack = blocks.next();
+            client.atomic().set("photo".getBytes(StandardCharsets.UTF_8), new byte[] {-1});
+            run(wayBack).expect(JQ_ERROR, "binary value: photo");
+            assertEquals("0", RedisServers.call(empty, "DBSIZE"));
+            client.atomic().delete("photo");
+            run(wayBack).expect(0, "errors: 0, replies: 3");
 
             assertFalse(blocks.hasNext());
             assertEquals("4", RedisServers.call(empty, "GET visits"));
@@ -95,10 +102,14 @@ final class MovingPageIT {
     }
 
     private Cli.Result runNext() {
+        return run(blocks.next());
+    }
+
+    private Cli.Result run(final String block) {
         final String program =
                 String.join(" ", Jvm.tool("java"), Jvm.SHORT_LIVED, "-jar", System.getProperty("quorate.jar"));
-        final String script = blocks.next()
-                .replace("./quorate import", "./quorate import --plugin-path " + PluginRun.plugin("redis"))
+        final String script = block.replace(
+                        "./quorate import", "./quorate import --plugin-path " + PluginRun.plugin("redis"))
                 .replace("./quorate", program);
         try (Program shell =
                 Program.start(temp, "page", List.of("bash", "-c", script), Map.of("QUORATE_TARGET", imports.url()))) {
