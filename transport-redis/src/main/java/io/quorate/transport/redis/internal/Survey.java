@@ -70,6 +70,11 @@ public record Survey(List<Server> servers, List<String> problems) {
     private IOException noRing() {
         final List<String> causes = new ArrayList<>(problems);
         servers.forEach(server -> causes.add(server.address() + ": it knows no ring"));
+        if (causes.isEmpty()) {
+            return new IOException(
+                    "the client has no server of its cluster to ask: start them, or restart the client if"
+                            + " they have become another cluster");
+        }
         return new IOException("no server knows the ring: name one that has its data, or start them on their own"
                 + " directories. If all data is gone for good, begin a new, empty cluster: quorate redis init ("
                 + String.join("; ", causes) + ")");

@@ -17,6 +17,7 @@ import io.quorate.metrics.SlowCall;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.internal.Poll;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,6 +138,14 @@ class RedisScansTest {
         cluster.init(USUAL, 0, 1, 2);
 
         assertThrows(RingMismatchException.class, () -> names.resume(cluster.nodes(0, 1, 2), pages));
+    }
+
+    @Test
+    void shouldAdviseNoNewClusterWhenTheClientHasNoServerLeft() {
+        final String message = assertThrows(IOException.class, () -> names().resume(List.of(), new Pages()))
+                .getMessage();
+
+        assertTrue(message.contains("restart the client if they have become another cluster"), message);
     }
 
     @Test
