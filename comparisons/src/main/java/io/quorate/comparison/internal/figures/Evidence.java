@@ -8,8 +8,7 @@ import java.util.List;
 /** What results need before the docs may show them. */
 final class Evidence {
 
-    private static final List<String> SECTIONS =
-            List.of("jobs", "coldJobs", "durableJobs", "peers", "throughput", "writes", "counter", "steps");
+    private static final List<String> SECTIONS = List.of("jobs", "peers", "throughput", "writes", "counter", "steps");
 
     private Evidence() {}
 
@@ -40,13 +39,14 @@ final class Evidence {
         return row.has("warmUp") && row.row("warmUp").flag("steady") ? "" : "was not steady after its warm-up";
     }
 
-    /** The machine and the commit. */
+    /** The machine, the Redis server and the commit. */
     static String origin(final Row results) {
         final Row about = results.row("about");
         final String jdk = about.text("jdk");
         return Markdown.whole(about.number("processors")) + " processors ("
                 + about.text("processor").replaceAll("\\((R|TM)\\)| Processor| CPU", "") + "), JDK "
-                + jdk.substring(jdk.lastIndexOf(' ') + 1).replaceFirst("[+-].*", "") + ", commit "
+                + jdk.substring(jdk.lastIndexOf(' ') + 1).replaceFirst("[+-].*", "")
+                + (about.has("redis") ? ", " + about.text("redis") : "") + ", commit "
                 + about.text("commit");
     }
 }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 public final class Figures implements Callable<Integer> {
 
     private static final int FAILED = 1;
-    private static final int GIT_SECONDS = 30;
+    private static final int COMMAND_SECONDS = 30;
 
     @Parameters(paramLabel = "PART", description = "Any of ${COMPLETION-CANDIDATES} (default: all).")
     private List<Part> parts = new ArrayList<>();
@@ -131,6 +131,9 @@ public final class Figures implements Callable<Integer> {
                     final Results measured =
                             measurements.measure(part, isSmoke ? Rounds.SMOKE : part.publishedRounds());
                     measured.about("commit", commit);
+                    if (part.usesRedis()) {
+                        measured.about("redis", redisVersion());
+                    }
                     if (!isSmoke) {
                         Evidence.check(part, measured.toRow());
                     } else if (!measured.isComplete()) {
@@ -165,16 +168,25 @@ public final class Figures implements Callable<Integer> {
     private String git(final String... arguments) throws IOException, InterruptedException {
         final List<String> command = new ArrayList<>(List.of("git", "-C", root.toString()));
         command.addAll(List.of(arguments));
-        final Process git = new ProcessBuilder(command)
+        return outputOf(command);
+    }
+
+    /** As in "Valkey 9.1.0". */
+    private static String redisVersion() throws IOException, InterruptedException {
+        return outputOf(List.of("redis-server", "--version")).replaceFirst(" server v=(\\S+).*", " $1");
+    }
+
+    private static String outputOf(final List<String> command) throws IOException, InterruptedException {
+        final Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            if (!git.waitFor(GIT_SECONDS, TimeUnit.SECONDS) || git.exitValue() != 0) {
+            if (!process.waitFor(COMMAND_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
                 throw new IOException("failed: " + command);
             }
-            return new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         } finally {
-            git.destroyForcibly();
+            process.destroyForcibly();
         }
     }
 }

@@ -8,10 +8,8 @@ import io.quorate.comparison.internal.plot.RatioChart;
 import io.quorate.comparison.internal.results.Row;
 import io.quorate.comparison.internal.rounds.Spread;
 import io.quorate.comparison.internal.rounds.Standing;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** The chart and the tables of what applications do. Each load is compared with the Redis client that does it faster. */
@@ -54,7 +52,7 @@ final class JobFigures {
     }
 
     static String beyondTheCaches(final Row results) {
-        return against("Kvrocks", Load.in(results, JobComparison.COLD_SECTION));
+        return against("Kvrocks", loads(results));
     }
 
     private static String against(final String peer, final List<Load> loads) {
@@ -68,37 +66,23 @@ final class JobFigures {
                         new Column<>("Redis client", JobFigures::fasterRedisClient)));
     }
 
-    static String writes(final Row results) {
+    static String byClock(final Row results, final String where) {
         final String byClock = Client.QUORATE_BY_CLOCK.title();
-        final List<Map.Entry<String, Load>> rows = new ArrayList<>();
-        loads(results).forEach(load -> rows.add(Map.entry("in memory", load)));
-        Load.in(results, JobComparison.DURABLE_SECTION).forEach(load -> rows.add(Map.entry("on disk", load)));
         return Markdown.table(
-                rows,
+                loadsOf(results, Client.QUORATE_BY_CLOCK),
                 List.of(
-                        new Column<>("puts", Map.Entry::getKey),
-                        new Column<>(
-                                "threads",
-                                row -> Integer.toString(row.getValue().inFlight())),
-                        new Column<>(
-                                "by default, per second",
-                                row -> Markdown.range(row.getValue().spread(QUORATE), "")),
-                        new Column<>("default / Redis Cluster", row -> Markdown.ratio(ratio(row.getValue()))),
+                        new Column<>(where, load -> jobOf(load).title()),
+                        new Column<>("threads", load -> Integer.toString(load.inFlight())),
+                        new Column<>("clock order / default", load -> Markdown.ratio(load.ratio(byClock, QUORATE))),
                         new Column<>(
                                 "clock order / Redis Cluster",
-                                row -> Markdown.ratio(
-                                        row.getValue().ratio(byClock, fasterRedisClient(row.getValue())))),
-                        new Column<>(
-                                "default / clock order",
-                                row -> Markdown.ratio(row.getValue().ratio(QUORATE, byClock)))));
+                                load -> Markdown.ratio(load.ratio(byClock, fasterRedisClient(load))))));
     }
 
     static String replicatedWrites(final Row results) {
         final String waiting = Client.JEDIS_WAITING.title();
         return Markdown.table(
-                loads(results).stream()
-                        .filter(load -> load.sides().containsKey(waiting))
-                        .toList(),
+                loadsOf(results, Client.JEDIS_WAITING),
                 List.of(
                         new Column<>("job", load -> jobOf(load).title()),
                         new Column<>("in flight", load -> Integer.toString(load.inFlight())),
@@ -109,13 +93,20 @@ final class JobFigures {
                                 .toString())));
     }
 
+    /** The loads that a client has taken part in. */
+    static List<Load> loadsOf(final Row results, final Client client) {
+        return loads(results).stream()
+                .filter(load -> load.sides().containsKey(client.title()))
+                .toList();
+    }
+
     private static List<Load> loads(final Row results) {
         return Load.in(results, JobComparison.SECTION).stream()
                 .sorted(Comparator.comparing(JobFigures::jobOf).thenComparingInt(Load::inFlight))
                 .toList();
     }
 
-    private static Job jobOf(final Load load) {
+    static Job jobOf(final Load load) {
         return Job.valueOf(load.op());
     }
 

@@ -4,7 +4,6 @@ import io.quorate.bench.internal.TemporaryFolder;
 import io.quorate.comparison.internal.atomic.AtomicComparison;
 import io.quorate.comparison.internal.jobs.FleetComparison;
 import io.quorate.comparison.internal.jobs.JobComparison;
-import io.quorate.comparison.internal.jobs.QuorumComparison;
 import io.quorate.comparison.internal.jobs.TransferComparison;
 import io.quorate.comparison.internal.loops.Comparisons;
 import io.quorate.comparison.internal.overload.OverloadComparison;
@@ -37,10 +36,9 @@ final class Measurements implements AutoCloseable {
 
     Results measure(final Part part, final Rounds rounds) throws IOException, InterruptedException {
         return switch (part) {
-            case HEADLINE -> new JobComparison(program(), rounds).throughput();
-            case WRITES -> new JobComparison(program(), rounds).writes();
-            case DISK -> new JobComparison(program(), rounds).onDisk();
-            case QUORUMS -> QuorumComparison.measure(program(), rounds, root.resolve(CASSANDRA));
+            case HEADLINE -> new JobComparison(program(), rounds).inMemory();
+            case DISK -> new JobComparison(program(), rounds).onDisk(root.resolve(CASSANDRA));
+            case COLD -> new JobComparison(program(), rounds).beyondTheCaches();
             case TRANSFERS -> TransferComparison.measure(program(), rounds);
             case FLEET -> FleetComparison.measure(program(), rounds);
             case PAUSES -> new PauseComparison(program(), rounds).measure();

@@ -26,13 +26,14 @@ final class Pages {
 
     private static final List<Block> BLOCKS = List.of(
             new Block(README, Part.PAUSES, Pages::pausePicture),
-            new Block(README, Part.QUORUMS, QuorumTable::of),
-            new Block(PERFORMANCE, Part.WRITES, JobFigures::writes),
+            new Block(README, "quorums", Part.DISK, QuorumTable::of),
+            new Block(PERFORMANCE, "clock", Part.HEADLINE, results -> JobFigures.byClock(results, "in memory")),
+            new Block(PERFORMANCE, "clock-on-disk", Part.DISK, results -> JobFigures.byClock(results, "on disk")),
             new Block(PERFORMANCE, Part.HEADLINE, JobFigures::throughput),
             new Block(PERFORMANCE, "wait", Part.HEADLINE, JobFigures::replicatedWrites),
             new Block(PERFORMANCE, Part.DISK, JobFigures::onDisk),
-            new Block(PERFORMANCE, "cold", Part.DISK, JobFigures::beyondTheCaches),
-            new Block(PERFORMANCE, Part.QUORUMS, QuorumTable::of),
+            new Block(PERFORMANCE, Part.COLD, JobFigures::beyondTheCaches),
+            new Block(PERFORMANCE, "quorums", Part.DISK, QuorumTable::of),
             new Block(PERFORMANCE, Part.TRANSFERS, QuorumTable::ofTransfers),
             new Block(PERFORMANCE, Part.FLEET, FleetTable::of),
             new Block(PERFORMANCE, Part.PAUSES, Tables::pauses),

@@ -11,9 +11,8 @@ import java.util.Locale;
  */
 enum Part {
     HEADLINE(""),
-    WRITES(""),
     DISK(""),
-    QUORUMS(""),
+    COLD(""),
     TRANSFERS(""),
     FLEET(""),
     PAUSES(""),
@@ -43,6 +42,13 @@ enum Part {
     /** What the docs need. It is fixed here, so that nobody measures until a result pleases. */
     Rounds publishedRounds() {
         return this == HEADLINE ? Rounds.HEADLINE : Rounds.PUBLISHED;
+    }
+
+    boolean usesRedis() {
+        return switch (this) {
+            case HEADLINE, DISK, FLEET, PAUSES, OVERLOAD, CLUSTERS, REDIS -> true;
+            case COLD, TRANSFERS, TRANSPORTS, BLOCKING, TLS, ATOMIC, STEPS -> false;
+        };
     }
 
     Path file(final Path results) {

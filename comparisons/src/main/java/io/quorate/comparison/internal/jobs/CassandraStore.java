@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Cassandra's Java driver at {@code QUORUM}, with prepared statements. Claims and locks are lightweight transactions. */
-final class CassandraStore implements QuorumStore {
+final class CassandraStore implements BasicStore {
     /** So long that no call fails while the servers still compile their code. */
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

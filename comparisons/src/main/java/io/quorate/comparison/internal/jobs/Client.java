@@ -15,7 +15,12 @@ public enum Client {
     /** On Redis Cluster, with shared connections. */
     LETTUCE("Lettuce"),
     /** Jedis, whose puts wait for the replica. */
-    JEDIS_WAITING("Jedis with WAIT 1");
+    JEDIS_WAITING("Jedis with WAIT 1"),
+
+    /** Its Java driver. */
+    CASSANDRA("Cassandra"),
+    /** Curator. */
+    ZOOKEEPER("ZooKeeper");
 
     private final String title;
 
@@ -28,7 +33,7 @@ public enum Client {
         return title;
     }
 
-    Store connect(final String address) {
+    BasicStore connect(final String address) {
         return switch (this) {
             case QUORATE -> new QuorateStore(address);
             case QUORATE_BY_CLOCK ->
@@ -38,6 +43,8 @@ public enum Client {
             case JEDIS -> new JedisStore(address);
             case JEDIS_WAITING -> new WaitingJedisStore(address);
             case LETTUCE -> new LettuceStore(address);
+            case CASSANDRA -> new CassandraStore(address);
+            case ZOOKEEPER -> new ZooKeeperStore(address);
         };
     }
 
@@ -48,6 +55,7 @@ public enum Client {
             case QUORATE_BY_CLOCK -> job == Job.PUT;
             case JEDIS -> job != Job.CALLBACK_GET;
             case JEDIS_WAITING -> job == Job.PUT || job == Job.PUT_WITH_TTL;
+            case CASSANDRA, ZOOKEEPER -> job == Job.GET || job == Job.PUT || job == Job.CLAIM || job == Job.LOCK;
         };
     }
 }

@@ -14,13 +14,9 @@ final class ClientJvm implements AutoCloseable {
     private static final String ADDRESS = "quorate.bench.address";
     private static final String KEYS = "quorate.bench.keys";
     private static final String PRELOAD = "quorate.bench.preload";
-    private static final String FAILED = "failed: ";
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final Client client;
     private final ChildJvm jvm;
-
-    record Sample(double opsPerSecond) implements Cell.Sample {}
 
     /** The JVM writes its keys before it answers the first request. */
     ClientJvm(final Client client, final String address, final int keyCount, final Preload preload) throws IOException {
@@ -39,15 +35,12 @@ final class ClientJvm implements AutoCloseable {
         return client;
     }
 
-    Cell<Sample> cell(final Job job, final int lanes) {
-        return new Cell<>(job.name(), client.title(), lanes, length -> {
-            final String answer = jvm.ask(List.of(job.name(), Integer.toString(lanes), length.toString()), TIMEOUT)
-                    .get(0);
-            if (answer.startsWith(FAILED)) {
-                throw new Cell.Failed(answer);
-            }
-            return new Sample(Double.parseDouble(answer));
-        });
+    void awaitReady() throws IOException, InterruptedException {
+        TimedCells.awaitReady(jvm);
+    }
+
+    Cell<TimedRate> cell(final Job job, final int lanes) {
+        return TimedCells.cell(job.name(), client.title(), lanes, jvm);
     }
 
     @Override
@@ -55,28 +48,23 @@ final class ClientJvm implements AutoCloseable {
         jvm.close();
     }
 
-    /** The child's side. A request has a job, the number of lanes, and a duration. */
+    /** The child's side. */
     public static void main(final String[] args) throws IOException, InterruptedException {
         Logs.onlyWarnings();
         final Client client = Client.valueOf(System.getProperty(CLIENT));
         final JobInputs inputs = new JobInputs(Integer.getInteger(KEYS), client);
-        try (Store store = client.connect(System.getProperty(ADDRESS))) {
+        try (BasicStore store = client.connect(System.getProperty(ADDRESS))) {
             inputs.preload(store, Preload.valueOf(System.getProperty(PRELOAD)));
-            ChildJvm.serve(request -> List.of(measure(store, inputs, request)));
+            TimedCells.serve((job, lanes, length) -> measure(Job.valueOf(job), store, inputs, lanes, length));
         }
     }
 
-    private static String measure(final Store store, final JobInputs inputs, final List<String> request)
+    /** Gets by callbacks are not timed one by one, so they have no p99. */
+    static TimedRate measure(
+            final Job job, final BasicStore store, final JobInputs inputs, final int lanes, final Duration length)
             throws InterruptedException {
-        try {
-            return Double.toString(Lanes.measure(
-                    Job.valueOf(request.get(0)),
-                    store,
-                    inputs,
-                    Integer.parseInt(request.get(1)),
-                    Duration.parse(request.get(2))));
-        } catch (final IllegalStateException e) {
-            return FAILED + String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
-        }
+        return job == Job.CALLBACK_GET
+                ? new TimedRate(Lanes.measureCallbacks((Store) store, inputs, lanes, length), Double.NaN)
+                : TimedRate.of(lanes, length, lane -> inputs.run(job, store, lane, lanes));
     }
 }

@@ -53,7 +53,7 @@ public final class FleetComparison {
                 cells.add(cell(job, QUORATE, quorate));
                 cells.add(cell(job, REDIS, redis));
             }
-            return JobComparison.measure(rounds, List.of(cells));
+            return new JobRounds(rounds).measure(cells).results();
         }
     }
 

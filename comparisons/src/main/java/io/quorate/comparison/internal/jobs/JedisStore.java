@@ -3,6 +3,7 @@ package io.quorate.comparison.internal.jobs;
 import com.google.common.base.Suppliers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,6 +24,7 @@ import redis.clients.jedis.util.JedisClusterCRC16;
 sealed class JedisStore implements Store permits WaitingJedisStore {
 
     private static final SetParams SESSION = SetParams.setParams().ex(SESSION_TTL.toSeconds());
+    private static final SetParams CLAIM = SetParams.setParams().nx();
     private static final SetParams LOCK = SetParams.setParams().nx().ex(SHORT_TTL.toSeconds());
 
     /** Without it, each pipeline starts threads of its own. */
@@ -73,6 +75,20 @@ sealed class JedisStore implements Store permits WaitingJedisStore {
     }
 
     @Override
+    public void putAll(final Map<String, String> entries) {
+        final List<Response<String>> replies = new ArrayList<>(entries.size());
+        try (ClusterPipeline pipeline = redis.pipelined(pipelines)) {
+            entries.forEach((key, value) -> replies.add(pipeline.set(key, value)));
+        }
+        replies.forEach(Response::get);
+    }
+
+    @Override
+    public boolean claim(final String key, final String value) {
+        return redis.set(key, value, CLAIM) != null;
+    }
+
+    @Override
     public void putWithTtl(final String key, final String value) {
         redis.set(key, value, SESSION);
     }
@@ -85,7 +101,8 @@ sealed class JedisStore implements Store permits WaitingJedisStore {
     @Override
     public boolean lockAndUnlock(final String key) {
         final String owner = RedisScripts.newOwner();
-        return redis.set(key, owner, LOCK) != null && (Long) redis.evalsha(unlock.get(), 1, key, owner) == 1;
+        final String lock = RedisScripts.lockOf(key);
+        return redis.set(lock, owner, LOCK) != null && (Long) redis.evalsha(unlock.get(), 1, lock, owner) == 1;
     }
 
     @Override

@@ -10,6 +10,14 @@ public enum Job {
     NEW_KEY("put of a new key"),
     /** Reads many plain keys in one call. */
     BATCH("get of " + JobInputs.BATCH_KEYS + " keys"),
+    /** Replaces many plain keys in one call. */
+    BATCH_PUT("put of " + JobInputs.BATCH_KEYS + " keys"),
+    /** Reads a large value. */
+    LARGE_GET("get of " + JobInputs.LARGE_KB + " KB"),
+    /** Replaces a large value. */
+    LARGE_PUT("put of " + JobInputs.LARGE_KB + " KB"),
+    /** Creates a new key, if it is absent. */
+    CLAIM("put if absent"),
     /** Saves a token: on Quorate by {@code AtomicKeys.set}. */
     PUT_WITH_TTL("set with a TTL"),
     /** Counts a call in a window that expires. */

@@ -24,13 +24,9 @@ final class Lanes {
         ended = new CountDownLatch(count);
     }
 
-    /** Returns the jobs per second. Throws {@link IllegalStateException} if a job fails. */
-    static double measure(
-            final Job job, final Store store, final JobInputs inputs, final int count, final Duration length)
+    /** Returns the gets by callbacks per second. Throws {@link IllegalStateException} if one fails. */
+    static double measureCallbacks(final Store store, final JobInputs inputs, final int count, final Duration length)
             throws InterruptedException {
-        if (job != Job.CALLBACK_GET) {
-            return measure(count, length, lane -> inputs.run(job, store, lane, count));
-        }
         final Lanes lanes = new Lanes(count);
         for (int i = 0; i < count; i++) {
             lanes.new CallbackLane(store, inputs).begin();

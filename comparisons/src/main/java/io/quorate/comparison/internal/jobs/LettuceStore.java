@@ -13,6 +13,7 @@ import io.lettuce.core.resource.ClientResources;
 import io.quorate.comparison.internal.rounds.TunedLettuce;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -28,6 +29,7 @@ final class LettuceStore implements Store {
             Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
 
     private static final SetArgs SESSION = SetArgs.Builder.ex(SESSION_TTL);
+    private static final SetArgs CLAIM = SetArgs.Builder.nx();
     private static final SetArgs LOCK = SetArgs.Builder.nx().ex(SHORT_TTL);
 
     private final ClientResources resources = TunedLettuce.resources(LOOPS);
@@ -73,6 +75,16 @@ final class LettuceStore implements Store {
     }
 
     @Override
+    public void putAll(final Map<String, String> entries) {
+        redis.mset(entries);
+    }
+
+    @Override
+    public boolean claim(final String key, final String value) {
+        return redis.set(key, value, CLAIM) != null;
+    }
+
+    @Override
     public void putWithTtl(final String key, final String value) {
         redis.set(key, value, SESSION);
     }
@@ -85,8 +97,9 @@ final class LettuceStore implements Store {
     @Override
     public boolean lockAndUnlock(final String key) {
         final String owner = RedisScripts.newOwner();
-        return redis.set(key, owner, LOCK) != null
-                && redis.<Long>evalsha(unlock.get(), ScriptOutputType.INTEGER, new String[] {key}, owner) == 1;
+        final String lock = RedisScripts.lockOf(key);
+        return redis.set(lock, owner, LOCK) != null
+                && redis.<Long>evalsha(unlock.get(), ScriptOutputType.INTEGER, new String[] {lock}, owner) == 1;
     }
 
     @Override

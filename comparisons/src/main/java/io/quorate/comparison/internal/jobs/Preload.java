@@ -6,6 +6,6 @@ enum Preload {
     ALL,
     /** Only the keys of gets and puts. */
     PLAIN_KEYS,
-    /** Nothing, since a client that is measured before it writes to the same cluster. */
+    /** Nothing, since another client has written to the same cluster. */
     NOTHING
 }

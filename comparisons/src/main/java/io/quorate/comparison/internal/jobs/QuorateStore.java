@@ -2,19 +2,21 @@ package io.quorate.comparison.internal.jobs;
 
 import io.quorate.AtomicKeys;
 import io.quorate.CallOptions;
+import io.quorate.KeyResult;
 import io.quorate.Lease;
 import io.quorate.OperationCallback;
 import io.quorate.QuorateClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Quorate's client with default options. */
-final class QuorateStore implements Store, QuorumStore {
+final class QuorateStore implements Store {
 
     private final QuorateClient client;
     private final AtomicKeys sessions;
@@ -43,6 +45,11 @@ final class QuorateStore implements Store, QuorumStore {
     @Override
     public void put(final String key, final String value) {
         client.put(key, value);
+    }
+
+    @Override
+    public void putAll(final Map<String, String> entries) {
+        client.putAll(entries).values().forEach(KeyResult::orElseThrow);
     }
 
     @Override

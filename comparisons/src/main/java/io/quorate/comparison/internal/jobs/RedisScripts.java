@@ -14,6 +14,10 @@ final class RedisScripts {
 
     private RedisScripts() {}
 
+    static String lockOf(final String key) {
+        return "lock-" + key;
+    }
+
     /** A value that no other holder of the lock uses. It is cheaper than a UUID. */
     static String newOwner() {
         return Long.toHexString(ThreadLocalRandom.current().nextLong());

@@ -7,10 +7,12 @@ import io.quorate.comparison.internal.atomic.Clusters;
 import io.quorate.comparison.internal.peers.Program;
 import io.quorate.comparison.internal.peers.QuorumServers;
 import io.quorate.comparison.internal.results.Results;
+import io.quorate.comparison.internal.rounds.Cell;
 import io.quorate.comparison.internal.rounds.Rounds;
 import io.quorate.testkit.server.internal.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
@@ -38,7 +40,7 @@ public final class TransferComparison {
                     "quorate://" + String.join(",", clusters.nodes().addresses()),
                     clusters.etcdLeader().addresses().get(0),
                     ZooKeeperBank.leaderOf(ensemble.addresses()));
-            final TimedCells cells = new TimedCells(rounds);
+            final List<Cell<?>> cells = new ArrayList<>();
             for (int i = 0; i < SIDES.size(); i++) {
                 final ChildJvm jvm = ChildJvm.start(
                         List.of(
@@ -48,9 +50,12 @@ public final class TransferComparison {
                         System.getProperty("java.class.path"),
                         TransferComparison.class);
                 clients.register(jvm::close);
-                cells.warmUp(SIDES.get(i), List.of("transfer"), jvm);
+                TimedCells.awaitReady(jvm);
+                for (final int lanes : List.of(1, JobComparison.MANY_THREADS)) {
+                    cells.add(TimedCells.cell("transfer", SIDES.get(i), lanes, jvm));
+                }
             }
-            return cells.measure();
+            return new JobRounds(rounds).measureAfterWarmingEachSide(cells).results();
         }
     }
 
@@ -71,11 +76,11 @@ public final class TransferComparison {
                         bank.open("account-" + number);
                         return true;
                     }));
-            TimedCells.serve((job, lane, laneCount) -> {
+            TimedCells.serve((job, lanes, length) -> TimedRate.of(lanes, length, lane -> {
                 final int from = ThreadLocalRandom.current().nextInt(accountCount);
                 final int to = (from + ThreadLocalRandom.current().nextInt(1, accountCount)) % accountCount;
                 repeat(() -> bank.tryTransfer("account-" + from, "account-" + to));
-            });
+            }));
         }
     }
 

@@ -10,7 +10,7 @@ import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.apache.zookeeper.KeeperException;
 
 /** Curator on ZooKeeper. A lock is Curator's {@link InterProcessMutex}. */
-final class ZooKeeperStore implements QuorumStore {
+final class ZooKeeperStore implements BasicStore {
     private static final int FIRST_RETRY_MS = 1_000;
     private static final int RETRIES = 3;
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Compares the {@link Sides} in turn (A B C A B C), with the same nodes, the same two warm JVMs and short measurements. It reports
+ * Compares the {@link Sides} in turn, with the same nodes, the same two warm JVMs and short measurements. It reports
  * ratios within each round, so anything that slows the machine for a while slows all sides.
  *
  * <pre>comparisons/compare --json results.json</pre>

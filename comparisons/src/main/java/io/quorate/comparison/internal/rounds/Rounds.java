@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.function.IntConsumer;
 
 /**
@@ -24,6 +27,9 @@ public record Rounds(int count, Duration length, Duration maxWarmUp) {
 
     /** Only enough to see that a comparison works. */
     public static final Rounds SMOKE = new Rounds(1, Duration.ofMillis(100), Duration.ofMillis(1));
+
+    /** It is fixed, so that nobody can pick an order. */
+    private static final long ORDER_SEED = 1;
 
     /** {@return the length of a measurement} */
     public double seconds() {
@@ -49,16 +55,28 @@ public record Rounds(int count, Duration length, Duration maxWarmUp) {
         return rates;
     }
 
-    /** Measures cells, among which the sides of a load are neighbours. Every other round runs backwards, so no side is always first. */
+    /**
+     * Measures each cell once per round. The sides of a load stay neighbours. Loads and sides are shuffled, so that no side always follows the
+     * same one, and inherits its background work.
+     */
     public void measure(final List<? extends Cell<?>> cells, final IntConsumer beforeRound)
             throws IOException, InterruptedException {
-        final List<Cell<?>> order = new ArrayList<>(cells);
+        final Map<String, List<Cell<?>>> byLoad = new LinkedHashMap<>();
+        for (final Cell<?> cell : cells) {
+            byLoad.computeIfAbsent(cell.op() + " " + cell.inFlight(), any -> new ArrayList<>())
+                    .add(cell);
+        }
+        final List<List<Cell<?>>> loads = new ArrayList<>(byLoad.values());
+        final Random random = new Random(ORDER_SEED);
         for (int round = 1; round <= count; round++) {
             beforeRound.accept(round);
-            for (final Cell<?> cell : order) {
-                cell.measure(length);
+            Collections.shuffle(loads, random);
+            for (final List<Cell<?>> sides : loads) {
+                Collections.shuffle(sides, random);
+                for (final Cell<?> cell : sides) {
+                    cell.measure(length);
+                }
             }
-            Collections.reverse(order);
         }
     }
 }

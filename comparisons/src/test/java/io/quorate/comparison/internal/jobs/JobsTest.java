@@ -26,7 +26,7 @@ class JobsTest {
     @Tag("slow")
     @Tag("full")
     void shouldDoEveryJobWhenTheStoreIsQuorate() throws InterruptedException {
-        try (Store store = Client.QUORATE.connect(EMBEDDED)) {
+        try (Store store = (Store) Client.QUORATE.connect(EMBEDDED)) {
             assertDoesTheBlockingJobs(Client.QUORATE, store);
         }
     }
@@ -38,7 +38,7 @@ class JobsTest {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (RedisShards shards = RedisShards.start(folder)) {
             for (final Client client : List.of(Client.JEDIS, Client.LETTUCE, Client.JEDIS_WAITING)) {
-                try (Store store = client.connect(shards.seed())) {
+                try (Store store = (Store) client.connect(shards.seed())) {
                     assertDoesTheBlockingJobs(client, store);
                 }
             }
@@ -52,57 +52,61 @@ class JobsTest {
     @Test
     @Tag("slow")
     void shouldGiveNoRateWhenAnAnswerIsWrong() {
-        try (Store empty = Client.QUORATE.connect(EMBEDDED)) {
+        try (BasicStore empty = Client.QUORATE.connect(EMBEDDED)) {
             final JobInputs inputs = new JobInputs(KEYS, Client.QUORATE);
-            for (final Job job : List.of(Job.GET, Job.BATCH, Job.CALLBACK_GET)) {
+            for (final Job job : List.of(Job.GET, Job.BATCH, Job.LARGE_GET, Job.CALLBACK_GET)) {
                 assertThrows(
-                        IllegalStateException.class, () -> Lanes.measure(job, empty, inputs, 2, Duration.ofMillis(1)));
+                        IllegalStateException.class,
+                        () -> ClientJvm.measure(job, empty, inputs, 2, Duration.ofMillis(1)));
             }
         }
     }
 
     @Test
     @Tag("slow")
-    void shouldDoEveryQuorumJobWhenTheStoreIsQuorate() throws InterruptedException {
-        try (QuorumStore store = QuorumClient.QUORATE.connect(EMBEDDED)) {
-            assertDoesTheQuorumJobs(store);
+    void shouldWriteOnlyItsOwnKeysWhenALaneDoesABatchOfPuts() {
+        try (BasicStore store = Client.QUORATE.connect(EMBEDDED)) {
+            new JobInputs(KEYS, Client.QUORATE).run(Job.BATCH_PUT, store, 1, 2);
+
+            for (int key = 0; key < KEYS; key++) {
+                assertEquals(key % 2 == 1, store.get("user-" + key) != null, "key " + key);
+            }
         }
     }
 
     @Test
     @Tag("slow")
     @Tag("full")
-    void shouldDoEveryQuorumJobWhenTheStoreIsZooKeeper(@TempDir final Path folder) throws Exception {
+    void shouldDoItsJobsWhenTheStoreIsZooKeeper(@TempDir final Path folder) throws Exception {
         try (ServerGroup servers = QuorumServers.zooKeeper(folder);
-                QuorumStore store = QuorumClient.ZOOKEEPER.connect(String.join(",", servers.addresses()))) {
-            assertDoesTheQuorumJobs(store);
+                BasicStore store = Client.ZOOKEEPER.connect(String.join(",", servers.addresses()))) {
+            assertDoesItsJobs(Client.ZOOKEEPER, store, Preload.PLAIN_KEYS);
         }
     }
 
-    private static void assertDoesTheQuorumJobs(final QuorumStore store) throws InterruptedException {
-        final QuorumInputs inputs = new QuorumInputs(store, KEYS);
-        for (final QuorumJob job : QuorumJob.values()) {
-            inputs.run(job, 0, 1);
+    private static void assertDoesItsJobs(final Client client, final BasicStore store, final Preload preload)
+            throws InterruptedException {
+        final JobInputs inputs = new JobInputs(KEYS, client);
+        inputs.preload(store, preload);
+        for (final Job job : Job.values()) {
+            if (job != Job.CALLBACK_GET && (store instanceof Store || client.canDo(job))) {
+                inputs.run(job, store, 0, 1);
+            }
         }
-
-        assertFalse(store.claim("claim-1", "rival"));
+        final String claimed = "new" + client.ordinal() + "-" + (store instanceof Store ? 2 : 1);
+        assertFalse(store.claim(claimed, "rival"));
+        assertEquals(JobInputs.VALUE, store.get(claimed));
+        assertTrue(store.lockAndUnlock("user-0"));
+        assertTrue(store.lockAndUnlock("user-0"));
         store.put("user-0", "other");
         assertEquals("other", store.get("user-0"));
     }
 
     private static void assertDoesTheBlockingJobs(final Client client, final Store store) throws InterruptedException {
-        final JobInputs inputs = new JobInputs(KEYS, client);
-        inputs.preload(store, Preload.ALL);
-        for (final Job job : Job.values()) {
-            if (job != Job.CALLBACK_GET) {
-                inputs.run(job, store, 0, 1);
-            }
-        }
+        assertDoesItsJobs(client, store, Preload.ALL);
         final String key = client.title();
         assertEquals(1, store.countCall(key + "/calls"));
         assertEquals(2, store.countCall(key + "/calls"));
-        assertTrue(store.lockAndUnlock(key + "/lock"));
-        assertTrue(store.lockAndUnlock(key + "/lock"));
-        assertEquals(JobInputs.VALUE, store.get("new" + client.ordinal() + "/1"));
+        assertEquals(JobInputs.VALUE, store.get("new" + client.ordinal() + "-1"));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,10 +17,24 @@ class RoundsTest {
     private final StringBuilder order = new StringBuilder();
 
     @Test
-    void shouldAlternateTheFirstSideWhenRoundsFollowEachOther() throws Exception {
-        THREE.measure(List.of(cell("a", 1, 1, 1), cell("b", 1, 1, 1)), order::append);
+    void shouldShuffleTheSidesOfALoadAmongThemselvesWhenRoundsFollowEachOther() throws Exception {
+        final List<Cell<Cell.Sample>> cells = new ArrayList<>();
+        for (final String side : List.of("a", "X", "b", "Y", "c")) {
+            cells.add(new Cell<>(Character.isLowerCase(side.charAt(0)) ? "get" : "put", side, 1, length -> {
+                order.append(side);
+                return () -> 1;
+            }));
+        }
 
-        assertEquals("1ab2ba3ab", order.toString());
+        Rounds.HEADLINE.measure(cells, round -> order.append(' '));
+
+        for (final String round : order.toString().strip().split(" ", -1)) {
+            assertTrue(round.matches("[abc]{3}[XY]{2}|[XY]{2}[abc]{3}"), round);
+            assertEquals(cells.size(), round.chars().distinct().count(), round);
+        }
+        for (final String neighbours : List.of("ab", "ac", "ba", "bc", "ca", "cb", "XY", "YX")) {
+            assertTrue(order.indexOf(neighbours) >= 0, neighbours + " in " + order);
+        }
     }
 
     @Test

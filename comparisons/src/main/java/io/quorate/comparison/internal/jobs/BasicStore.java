@@ -2,10 +2,9 @@ package io.quorate.comparison.internal.jobs;
 
 import org.jspecify.annotations.Nullable;
 
-/** One client of a store that waits for two of three servers. All threads share it. A call that fails throws. */
-interface QuorumStore extends AutoCloseable {
+/** One client of a cluster, used as its manual advises. All threads share it. A call that fails throws. */
+interface BasicStore extends AutoCloseable {
 
-    /** Sees every put that has returned. */
     @Nullable
     String get(String key);
 
@@ -15,7 +14,7 @@ interface QuorumStore extends AutoCloseable {
     /** Creates a key, with one winner among rivals. Returns whether the key was absent. */
     boolean claim(String key, String value);
 
-    /** Takes a lock without waiting, and frees it. Returns whether it got the lock. */
+    /** Takes the lock of a key that exists, without waiting, and frees it if it still is the holder. Returns whether it got the lock. */
     boolean lockAndUnlock(String key);
 
     /** Creates a key for gets and puts. */
