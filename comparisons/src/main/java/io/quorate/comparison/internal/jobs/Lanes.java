@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class Lanes {
 
     private static final Duration MAX_RUN_IN = Duration.ofMillis(250);
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    /** A new Cassandra on two slow cores takes over five minutes for its keys. */
+    static final Duration TIMEOUT = Duration.ofMinutes(20);
+
     private static final double NS_PER_SECOND = 1e9;
 
     private final LongAdder done = new LongAdder();

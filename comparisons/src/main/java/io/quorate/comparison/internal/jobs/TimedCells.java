@@ -10,7 +10,7 @@ import java.util.List;
 final class TimedCells {
     private static final List<String> READY = List.of("ready");
     private static final String FAILED = "failed";
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Lanes.TIMEOUT.multipliedBy(2);
 
     /** What the JVM of a side does. */
     interface Jobs {
