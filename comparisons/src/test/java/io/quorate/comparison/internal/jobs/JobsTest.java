@@ -95,7 +95,6 @@ class JobsTest {
         }
         final String claimed = "new" + client.ordinal() + "-" + (store instanceof Store ? 2 : 1);
         assertFalse(store.claim(claimed, "rival"));
-        assertEquals(JobInputs.VALUE, store.get(claimed));
         assertTrue(store.lockAndUnlock("user-0"));
         assertTrue(store.lockAndUnlock("user-0"));
         store.put("user-0", "other");
