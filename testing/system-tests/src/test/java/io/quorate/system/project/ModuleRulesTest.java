@@ -91,7 +91,7 @@ class ModuleRulesTest {
     private static final String SERVING = "io.quorate.serving.internal";
     private static final String DIRECT = "io.quorate.transport.direct..";
     private static final String FILES = "io.quorate.internal..";
-    private static final String[] JDK = {"java..", "javax.crypto..", "javax.net.."};
+    private static final String[] JDK = {"java..", "javax.crypto..", "javax.net..", "javax.security.auth.x500"};
     private static final String[] NODE_VIEW_OF_CORE = {
         "io.quorate.version..",
         "io.quorate.time..",
@@ -184,7 +184,7 @@ class ModuleRulesTest {
 
     @ArchTest
     static final ArchRule USER_FILES_KNOWS_ONLY_THE_JDK =
-            onlyKnow(new String[] {FILES}, new String[] {"javax.security.auth.x500", "org.jspecify.."});
+            onlyKnow(new String[] {FILES}, new String[] {"org.jspecify.."});
 
     @ArchTest
     static final ArchRule TARGET_API_KNOWS_ONLY_THE_JDK =
