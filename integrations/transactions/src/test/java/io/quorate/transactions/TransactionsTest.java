@@ -19,10 +19,12 @@ import io.quorate.jackson.JacksonCodec;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.SlowCall;
+import io.quorate.ring.internal.CellNames;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.validation.KeyValuePolicy;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -74,6 +76,17 @@ final class TransactionsTest {
         final Map<String, Long> both = tx.getAll(map, BOTH);
         tx.put(map, "ada", both.get("ada") - 1);
         tx.put(map, "bob", both.get("bob") + 1);
+    }
+
+    @Test
+    void shouldKeepTheValueWhenAnAtomicWriteNamesItsCell() {
+        final byte[] cell = CellNames.cellOf("coins/ada".getBytes(StandardCharsets.UTF_8));
+        assertTrue(client.atomic().get(cell).found());
+
+        assertThrows(ValidationException.class, () -> client.atomic().set(cell, new byte[] {1}));
+        assertThrows(ValidationException.class, () -> client.atomic().delete(cell));
+
+        assertEquals(Optional.of(100L), coins.get("ada"));
     }
 
     /** A function may not begin a transaction on its own thread. */

@@ -23,6 +23,7 @@ import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.internal.ClientMetrics;
 import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.ring.internal.CellNames;
 import io.quorate.thread.internal.Ownership;
 import io.quorate.thread.internal.SparePools;
 import io.quorate.time.Env;
@@ -175,7 +176,8 @@ public final class AtomicEngine {
             final Change change,
             final long timeoutNs,
             final AtomicCall.Handler handler) {
-        final QuorateException refusal = refusalOf(key, value, handler);
+        final QuorateException refusal =
+                change.kind() == Change.Kind.GET ? refusalOf(key, value, handler) : refusalOfWrite(key, value, handler);
         return begin(
                 key,
                 value,
@@ -219,7 +221,7 @@ public final class AtomicEngine {
         final LeaseValue value = fits ? detailed : new LeaseValue(id, request.text(), false);
         final QuorateException refusal = work.refusesWaits()
                 ? AtomicErrors.closed()
-                : refusalOf(key, fits ? longest : value.encode(0, Long.MAX_VALUE), null);
+                : refusalOfWrite(key, fits ? longest : value.encode(0, Long.MAX_VALUE), null);
         if (refusal != null) {
             accounting.refused(OperationType.ATOMIC_GET, ErrorKeys.attach(refusal, key), null);
             throw refusal;
@@ -286,6 +288,12 @@ public final class AtomicEngine {
         }
         drivers.mailbox.postAsCaller(call.origin, call);
         return call;
+    }
+
+    /** A write to the cell of a transactional key could undo a part of a commit. */
+    private @Nullable QuorateException refusalOfWrite(
+            final byte[] key, final byte @Nullable [] value, final @Nullable Object caller) {
+        return CellNames.isCell(key) ? AtomicErrors.cellName() : refusalOf(key, value, caller);
     }
 
     private @Nullable QuorateException refusalOf(

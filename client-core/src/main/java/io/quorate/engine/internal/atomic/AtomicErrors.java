@@ -11,6 +11,7 @@ import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.UnsupportedException;
+import io.quorate.error.ValidationException;
 import io.quorate.error.internal.KeyAttempts;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.KeyEffects;
@@ -122,6 +123,12 @@ final class AtomicErrors {
                         + " results wait behind continuations that block;"
                         + " give those an executor (CallOptions.withExecutor)",
                 ErrorDetails.TRANSIENT);
+    }
+
+    static QuorateException cellName() {
+        return new ValidationException(
+                "the key ends in bytes that are reserved for the records of transactional keys: use another key",
+                ErrorDetails.PERMANENT);
     }
 
     static QuorateException closed() {
