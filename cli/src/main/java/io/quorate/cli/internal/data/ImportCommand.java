@@ -7,7 +7,9 @@ import io.quorate.cli.support.internal.program.CommandFailure;
 import io.quorate.cli.support.internal.program.ExitCode;
 import io.quorate.cli.support.internal.program.FileErrors;
 import io.quorate.cli.support.internal.program.UsageError;
+import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
+import io.quorate.error.QuorumNotMetException;
 import io.quorate.load.internal.plugin.PluginName;
 import io.quorate.target.internal.KeySource;
 import java.io.IOException;
@@ -119,11 +121,13 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private static String adviceOn(final QuorateException failure) {
-        if (failure.retryable()) {
+        // The next pass compares before it writes, so a write in doubt does no harm.
+        if (failure.retryable() || failure instanceof InDoubtException) {
             return "The pass is not complete, and can be repeated";
         }
+        // Of all failures of a quorum, only one for lack of rights is permanent.
         return "The pass is not complete: mend that, and repeat it"
-                + (ImportLedger.KEY.equals(failure.key())
+                + (failure instanceof QuorumNotMetException && ImportLedger.KEY.equals(failure.key())
                         ? ". The command keeps its notes in the atomic key " + ImportLedger.KEY
                                 + ", so with an access file it needs the role write with list, and without a prefix"
                         : "");
