@@ -179,6 +179,12 @@ public final class TlsFiles implements AutoCloseable {
         final var unused = reader.scheduleWithFixedDelay(look, lookMs, lookMs, TimeUnit.MILLISECONDS);
     }
 
+    /** {@return whether the file of authorities has this very certificate} */
+    public boolean isAuthority(final X509Certificate certificate) {
+        final X509Certificate[] trusted = authorities;
+        return trusted != null && Arrays.asList(trusted).contains(certificate);
+    }
+
     /** {@return the certificates that new connections show} */
     public X509Certificate[] chain() {
         return Objects.requireNonNull(chain).clone();

@@ -75,7 +75,14 @@ final class NodeCertificateIT {
                 .getMessage();
         assertTrue(advice.contains("use a certificate with both serverAuth and clientAuth"), advice);
 
+        // Java does not check the usage of a certificate that it trusts directly.
+        assertFormsCluster(
+                new GrpcTls(temp.resolve("node.crt"), temp.resolve("node.crt"), temp.resolve("node.key"), null));
         shell(manual);
+        assertFormsCluster(tls);
+    }
+
+    private void assertFormsCluster(final GrpcTls tls) throws Exception {
         try (NodeServer first = node(0, tls).start();
                 NodeServer second = node(1, tls).start()) {
             first.awaitReady(Duration.ofMinutes(1));

@@ -31,7 +31,9 @@ public final class OwnCertificate {
         }
         try (GrpcCredentials credentials = new GrpcCredentials(tls)) {
             final X509Certificate own = credentials.files().chain()[0];
-            if (tls.ca() != null && isOnlyForServers(own)) {
+            if (tls.ca() != null
+                    && isOnlyForServers(own)
+                    && !credentials.files().isAuthority(own)) {
                 throw new IllegalArgumentException("the other members would refuse this node, since it logs in to them"
                         + " with " + tls.certificate() + ", whose extended key usage lacks clientAuth: use a"
                         + " certificate with both serverAuth and clientAuth");
