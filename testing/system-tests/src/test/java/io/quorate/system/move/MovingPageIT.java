@@ -88,6 +88,10 @@ final class MovingPageIT {
             run(wayBack).expect(JQ_ERROR, "binary value: photo");
             assertEquals("0", RedisServers.call(empty, "DBSIZE"));
             client.atomic().delete("photo");
+            client.put("visits", "of a plain key");
+            run(wayBack).expect(1, "\"visits\"");
+            assertEquals("0", RedisServers.call(empty, "DBSIZE"));
+            client.delete("visits");
             run(wayBack).expect(0, "errors: 0, replies: 3");
 
             assertFalse(blocks.hasNext());
