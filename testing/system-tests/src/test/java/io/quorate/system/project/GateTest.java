@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a copy of the scripts in {@code .ci}, with stand-ins for Maven and the other programs. */
 @Tag("slow")
@@ -47,25 +49,19 @@ final class GateTest {
         }
     }
 
-    @Test
-    void shouldRunNoTestWhenCheckstyleFails() throws Exception {
-        script("bin/mvn", "[[ $* != *validate ]]");
-
-        final Result result = bash("SEED=1 .ci/run");
-
-        assertTrue(result.output().contains("FAILED (exit code 1) in: format, Checkstyle"), result.output());
-    }
-
-    @Test
-    void shouldEndTheRunningStageWhenALinterFails() throws Exception {
-        // The linters fail once the stage after "quick" hangs.
+    @ParameterizedTest
+    @ValueSource(strings = {"validate", "package"})
+    void shouldEndTheRunningStageWhenALinterFails(final String phase) throws Exception {
+        // The repository is empty until the stage "quick" has ended, and the linters fail once the next stage hangs.
         script("bin/mvn", """
                 case "$*" in
-                    *validate | *"-Dquick verify") ;;
-                    *-Pconcurrency*) read -r _ <began; echo "a result is ignored"; exit 1 ;;
+                    *--offline*) exit 1 ;;
+                    *"-Dquick verify") touch filled ;;
+                    *concurrency*PHASE) [ -e filled ] && read -r _ <began && echo "a result is ignored"; exit 1 ;;
+                    *concurrency*) ;;
                     *) sleep 600 & echo $! >test.pid; echo >began; wait ;;
                 esac
-                """);
+                """.replace("PHASE", phase));
 
         final Result result = bash("mkfifo began; SEED=1 .ci/run");
 
